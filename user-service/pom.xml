@@ -45,7 +45,6 @@
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
       <version>1.87</version>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <!-- Only for its builds of libsodium, which hash passwords faster. -->

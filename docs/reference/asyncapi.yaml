@@ -353,6 +353,8 @@ channels:
         $ref: "#/components/messages/AccountClaimRequested"
       StaffInvited:
         $ref: "#/components/messages/StaffInvited"
+      PasswordChanged:
+        $ref: "#/components/messages/PasswordChanged"
       PasskeyAdded:
         $ref: "#/components/messages/PasskeyAdded"
       SecurityChangeMade:
@@ -7361,7 +7363,7 @@ components:
             description: "The contact details, which may be kept only while the shop owes the customer money or wine; absent if a repair republishes the event after the account is gone."
           sendConfirmation:
             type: boolean
-            description: "True if an administrator erased the account at the customer's request, which must be confirmed by an email to the contact; otherwise absent."
+            description: "True if the account was deleted by the customer or at their request, which must be confirmed by an email to the contact; otherwise absent."
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -7434,6 +7436,9 @@ components:
           at:
             type: string
             format: date-time
+          taken:
+            type: boolean
+            description: "True if the address belongs to another account, whose owner gets a notice instead of the link; otherwise absent."
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -7459,6 +7464,15 @@ components:
             locale: ko
             token: oneTimeToken
             at: "2026-01-02T03:04:05.006007Z"
+        - name: taken
+          payload:
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            version: 1
+            email: sommelier@example.com
+            locale: ko
+            token: oneTimeToken
+            at: "2026-01-02T03:04:05.006007Z"
+            taken: true
     PasswordResetRequested:
       name: PasswordResetRequested
       description: A user requested a link that sets a password.
@@ -7679,6 +7693,53 @@ components:
             email: sommelier@example.com
             locale: en
             token: oneTimeToken
+            at: "2026-01-02T03:04:05.006007Z"
+    PasswordChanged:
+      name: PasswordChanged
+      description: "A user's password was changed or reset. The email links to the page that resets the password, and needs no token."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: PasswordChanged
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        title: PasswordChanged
+        type: object
+        required:
+          - customerId
+          - version
+          - email
+          - locale
+          - at
+        properties:
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          version:
+            type: integer
+            format: int64
+          email:
+            type: string
+          locale:
+            type: string
+          at:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The customerId.
+      examples:
+        - name: full
+          payload:
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            version: 3
+            email: sommelier@example.com
+            locale: en
             at: "2026-01-02T03:04:05.006007Z"
     PasskeyAdded:
       name: PasskeyAdded

@@ -1335,7 +1335,7 @@ paths:
       description: |-
         Sets a new or a first password, confirms the email address and revokes all sessions. Returns the profile, whose `email` a client needs to log in.
 
-        An unconfirmed customer account may be a stranger's, so the address gets a new account instead. The earlier one becomes a guest, whose orders can be claimed.
+        An unconfirmed customer account may be a stranger's, so the address gets a new account instead. Its unconfirmed accounts become guests, whose orders can be claimed.
 
         **Roles:** none; no authentication is required.
 
@@ -14197,7 +14197,7 @@ paths:
   /api/session/sign-up:
     post:
       description: |-
-        Use this when `POST /api/session/providers/{id}/code` did not log the browser in. Creates an account and logs in. The profile has `passwordless: true` until a password is set through a reset. If the provider has verified an unclaimed account's email address, that account is claimed instead.
+        Use this when `POST /api/session/providers/{id}/code` did not log the browser in. Creates an account and logs in. The profile has `passwordless: true` until a password is set through a reset. If the provider has verified an unclaimed account's email address, that account is claimed instead. Only an address that the provider has verified can return `EMAIL_TAKEN`; any other is treated as by `POST /api/users`.
 
         **Roles:** none; no authentication is required.
 
@@ -15537,13 +15537,15 @@ paths:
       - ADMIN
     post:
       description: |-
-        Creates an account and emails a confirmation link. `locale` is `ko` (the default), `en` or another shop language. `marketing: true` gives marketing consent. `EMAIL_TAKEN` includes `unclaimed: true` if the address belongs to an imported account.
+        Creates an account and emails a confirmation link. `locale` is `ko` (the default), `en` or another shop language. `marketing: true` gives marketing consent.
+
+        The response does not reveal whether the address has an account. If it has, the password opens a separate, unconfirmed account, and the owner gets an email. `EMAIL_TAKEN` means that an account has both this address and this password. After five sign-ups with one address, the client receives `LOGIN_LOCKED`.
 
         If the shop requires proof of work, `PROOF_REQUIRED` includes an ALTCHA `challenge` for this address. Solve it and send the payload as `proof`. Each solution is valid for one account.
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 400 `PASSWORD_TOO_COMMON`; 403 `PROOF_REQUIRED`; 409 `EMAIL_TAKEN`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
+        **Problem codes:** 400 `PASSWORD_TOO_COMMON`; 403 `PROOF_REQUIRED`; 409 `EMAIL_TAKEN`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`; 429 `LOGIN_LOCKED`.
       operationId: userSignUp
       parameters:
       - description: A unique key that makes the request safe to retry.
@@ -15583,14 +15585,15 @@ paths:
       - 409 EMAIL_TAKEN
       - 409 REQUEST_IN_PROGRESS
       - 422 IDEMPOTENCY_KEY_REUSED
+      - 429 LOGIN_LOCKED
   /api/users/confirmations:
     post:
       description: |-
-        Takes the token from the `/confirm?token=` link emailed after sign-up or an email change. Returns `EMAIL_TAKEN` if another account has confirmed the same mailbox (`a+x@` counts as `a@`). Until confirmation, sale entries, coupon claims and backorders are rejected with `EMAIL_NOT_CONFIRMED`.
+        Takes the token from the `/confirm?token=` link emailed after sign-up or an email change. Returns `LOGIN_REQUIRED` without the access token of the account that requested the link. Other unconfirmed accounts with the address become guests. Returns `EMAIL_TAKEN` if another account has confirmed the same mailbox (`a+x@` counts as `a@`). Until confirmation, sale entries, coupon claims and backorders are rejected with `EMAIL_NOT_CONFIRMED`.
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 400 `INVALID_LINK`; 409 `EMAIL_TAKEN`.
+        **Problem codes:** 400 `INVALID_LINK`; 403 `LOGIN_REQUIRED`; 409 `EMAIL_TAKEN`.
       operationId: userConfirmEmail
       requestBody:
         content:
@@ -15603,12 +15606,15 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      security: []
+      security:
+      - {}
+      - token: []
       summary: Confirm an email address
       tags:
       - User
       x-problem-codes:
       - 400 INVALID_LINK
+      - 403 LOGIN_REQUIRED
       - 409 EMAIL_TAKEN
   /api/users/directory/entries:
     post:
@@ -15893,7 +15899,7 @@ paths:
   /api/users/me:
     delete:
       description: |-
-        Requires the password. Revokes all access tokens, cancels unpaid orders, and removes waitlist entries and provider links. Paid orders are refunded if they are for pick-up or have no address.
+        Requires the password. Revokes all access tokens, cancels unpaid orders, and removes waitlist entries and provider links. Paid orders are refunded if they are for pick-up or have no address. The deletion is confirmed by email.
 
         **Roles:** `CUSTOMER`.
 
@@ -15942,7 +15948,7 @@ paths:
       - CUSTOMER
     patch:
       description: |-
-        Updates the name, language or password. A password change requires `currentPassword`, revokes all sessions, and removes all passkeys and provider links.
+        Updates the name, language or password. A password change requires `currentPassword`, revokes all sessions, removes all passkeys and provider links, and is confirmed by email.
 
         **Roles:** `CUSTOMER`.
 
@@ -15993,11 +15999,11 @@ paths:
   /api/users/me/email:
     post:
       description: |-
-        The change takes effect when the new address is confirmed, and the old address is notified. A `passwordless` user with an unconfirmed address omits the password and must use the first access token of a provider login, within 10 minutes; otherwise the request returns `FRESH_LOGIN_REQUIRED`.
+        The change takes effect when the new address is confirmed, and the old address is notified. A `passwordless` user with an unconfirmed address omits the password and must use the first access token of a provider login, within 10 minutes; otherwise the request returns `FRESH_LOGIN_REQUIRED`. The response is the same if the address has an account, whose owner gets a notice instead of a link.
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 401 `BAD_CREDENTIALS`; 403 `ACCOUNT_BLOCKED`, `FRESH_LOGIN_REQUIRED`; 409 `EMAIL_TAKEN`; 429 `LOGIN_LOCKED`.
+        **Problem codes:** 401 `BAD_CREDENTIALS`; 403 `ACCOUNT_BLOCKED`, `FRESH_LOGIN_REQUIRED`; 429 `LOGIN_LOCKED`.
       operationId: userChangeEmail
       requestBody:
         content:
@@ -16017,7 +16023,6 @@ paths:
       - 401 BAD_CREDENTIALS
       - 403 ACCOUNT_BLOCKED
       - 403 FRESH_LOGIN_REQUIRED
-      - 409 EMAIL_TAKEN
       - 429 LOGIN_LOCKED
       x-roles:
       - CUSTOMER

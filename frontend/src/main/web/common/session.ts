@@ -27,8 +27,6 @@ export type Problem = Omit<Api["Problem"], "errors"> & {
   url?: string;
   /** A proof of work that has to be solved before a sign-up. */
   challenge?: { challenge: string; salt: string; maxnumber: number };
-  /** The address has an imported account that its owner has not claimed. */
-  unclaimed?: boolean;
   /** The time until which such requests are rejected. */
   until?: string;
   /** The number of seconds to wait, from the header `Retry-After`. */

@@ -1,15 +1,10 @@
 import "./laterStyles";
 import { AdultCheckPage } from "./account/AdultCheckPage";
 import { ClaimPage } from "./account/ClaimPage";
+import { ConfirmPage } from "./account/ConfirmPage";
 import { CouponsPage } from "./account/CouponsPage";
 import { JoinPage } from "./account/JoinPage";
-import {
-  ConfirmPage,
-  ForgotPage,
-  ResetPage,
-  StaffInvitationPage,
-  UnsubscribePage,
-} from "./account/LinkPages";
+import { ForgotPage, ResetPage, StaffInvitationPage, UnsubscribePage } from "./account/LinkPages";
 import { LoginLinkPage } from "./account/LoginLink";
 import { LoginPage } from "./account/LoginPage";
 import { NoticesPage } from "./account/NoticesPage";

@@ -5,7 +5,7 @@ import { Field, fieldsOf } from "../../common/Field";
 import { locale } from "../../common/language";
 import { Page } from "../../common/Page";
 import { useQuery } from "../../common/router";
-import { call, RejectedError, type Problem } from "../../common/session";
+import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { marketingTexts as text, loginTexts } from "../../messages/later";
 import { NameField, TermsNote } from "./AccountFields";
@@ -85,28 +85,3 @@ function Claim({ token }: { token: string }) {
     </Page>
   );
 }
-
-/**
- * Runs a sign-up. If it is rejected because the email address has an imported account, this asks the
- * shop to email the link for claiming that account.
- */
-export async function signUpOrClaim(email: string, signUp: () => Promise<unknown>) {
-  try {
-    await signUp();
-  } catch (error) {
-    if (error instanceof RejectedError && error.problem.unclaimed) {
-      await call("POST", CLAIMS, { body: { email } });
-    }
-    throw error;
-  }
-}
-
-/** Shows why a sign-up with [signUpOrClaim] has created no account. */
-export const SignUpFailure = ({ of: problem }: { of: Problem | undefined }) =>
-  problem?.unclaimed ? (
-    <p class="notice" role="alert">
-      {text.prepared}
-    </p>
-  ) : (
-    <Failure of={problem} />
-  );

@@ -1,9 +1,9 @@
 import { accountTexts, loginTexts } from "../../messages/later";
 import { Page } from "../../common/Page";
 import { useQuery } from "../../common/router";
+import { Failure } from "../../common/Failure";
 import { fieldsOf } from "../../common/Field";
 import { useAction } from "../../common/useAction";
-import { SignUpFailure } from "./ClaimPage";
 import { ProviderButtons, useProviders } from "./Providers";
 import { signUp, SignUpFields } from "./SignUp";
 import { RetryNotice, useAuthRetry } from "./useAuthRetry";
@@ -26,7 +26,7 @@ export function JoinPage() {
       <form class="stack wide" onSubmit={join}>
         <h1>{text.title}</h1>
         <ProviderButtons providers={providers} then={then} />
-        <SignUpFailure of={problem} />
+        <Failure of={problem} />
         <SignUpFields problem={problem} />
         <button class="button primary large" aria-disabled={isBusy}>
           {text.title}

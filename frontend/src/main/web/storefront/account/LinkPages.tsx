@@ -5,16 +5,9 @@ import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { Page } from "../../common/Page";
 import { useQuery } from "../../common/router";
-import { call, get, isLoggedIn, refresh } from "../../common/session";
+import { call, isLoggedIn, refresh } from "../../common/session";
 import { useAction } from "../../common/useAction";
-import { remember } from "../../common/user";
-import {
-  accountTexts,
-  marketingTexts,
-  loginTexts,
-  orderTexts,
-  providerTexts,
-} from "../../messages/later";
+import { accountTexts, marketingTexts, loginTexts, providerTexts } from "../../messages/later";
 import { NewPassword } from "./NewPassword";
 import { useAuthRetry } from "./useAuthRetry";
 
@@ -24,17 +17,6 @@ import { useAuthRetry } from "./useAuthRetry";
  */
 
 const LOGIN = { href: "/login", label: loginTexts.title };
-
-export const ConfirmPage = () => (
-  <SingleActionPage
-    {...accountTexts.links.confirm}
-    next={isLoggedIn() ? { href: "/", label: orderTexts.orders.showWines } : LOGIN}
-    action={async (token) => {
-      await call("POST", "/api/users/confirmations", { body: { token } });
-      if (isLoggedIn()) remember(await get("/api/users/me"));
-    }}
-  />
-);
 
 /** The link of a user's first password has `first` in its query, and ends logged in. */
 export function ResetPage() {

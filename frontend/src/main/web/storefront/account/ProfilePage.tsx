@@ -125,7 +125,7 @@ export function ProfilePage() {
             button={text.changePassword}
             action={async (body: Fields<"currentPassword" | "password">) => {
               await call("PATCH", ME, { body });
-              await logOut("/login");
+              await logOut("/login?passwordChanged");
             }}
           >
             <CurrentPassword name="currentPassword" />
@@ -150,7 +150,7 @@ export function ProfilePage() {
             isDangerous
             action={async (body: Fields<"password">) => {
               await call("DELETE", ME, { body });
-              await logOut("/");
+              await logOut("/login?accountDeleted");
             }}
           >
             <p>{text.leaveDetail}</p>

@@ -12,7 +12,6 @@ import { useQuery } from "../../common/router";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { MarketingConsent } from "./Marketing";
-import { SignUpFailure, signUpOrClaim } from "./ClaimPage";
 import { THEN } from "./Providers";
 import { RetryNotice, useAuthRetry } from "./useAuthRetry";
 
@@ -71,7 +70,7 @@ function FirstTime({ login }: { login: Login }) {
     const signUp = () => call("POST", "/api/session/sign-up", { body });
     void run(async () => {
       if (isLinking) await withRateLimitRetry(link);
-      else await signUpOrClaim(email, signUp);
+      else await signUp();
       await finishLogin();
     });
   };
@@ -81,7 +80,7 @@ function FirstTime({ login }: { login: Login }) {
       <form class="stack wide" onSubmit={submit}>
         <h1>{title}</h1>
         <p>{isLinking ? `${isKnown ? text.known : ""} ${text.link}` : text.join}</p>
-        <SignUpFailure of={problem} />
+        <Failure of={problem} />
         {!isLinking && (
           <Field
             name="name"

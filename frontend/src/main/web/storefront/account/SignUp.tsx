@@ -5,7 +5,6 @@ import { locale } from "../../common/language";
 import { call, type Problem } from "../../common/session";
 import { loginTexts } from "../../messages/later";
 import { NameField, TermsNote } from "./AccountFields";
-import { signUpOrClaim } from "./ClaimPage";
 import { MarketingConsent } from "./Marketing";
 import { NewPassword } from "./NewPassword";
 import { withProofOfWork } from "./proofOfWork";
@@ -23,9 +22,7 @@ function send(body: Api["SignUp"]) {
 export async function signUp(fields: Fields, { withRetry }: ReturnType<typeof useAuthRetry>) {
   const { name = "", email = "", password = "", marketing } = fields;
   const body = { name, email, password, locale, marketing: !!marketing };
-  await signUpOrClaim(email, () =>
-    withProofOfWork((proof) => withRetry(() => send({ ...body, ...(proof && { proof }) }))),
-  );
+  await withProofOfWork((proof) => withRetry(() => send({ ...body, ...(proof && { proof }) })));
   return { email, password };
 }
 
@@ -51,7 +48,7 @@ export const SignUpFields = ({ problem }: { problem: Problem | undefined }) => (
       type="email"
       label={loginTexts.email}
       autocomplete="username"
-      isInvalid={problem?.code === "EMAIL_TAKEN" && !problem.unclaimed}
+      isInvalid={problem?.code === "EMAIL_TAKEN"}
       required
     />
     <NewPassword label={loginTexts.password} />

@@ -530,6 +530,29 @@ class NotificationServiceIT {
     }
 
     @Test
+    void the_owner_of_a_taken_address_gets_a_notice_instead_of_the_link() {
+        LINKS.send(
+                new EmailConfirmationRequested(
+                        customer, 1, address, null, "en", SEALED, TestClock.now(), true));
+
+        sending.await().until(() -> !SES.emailsTo(address).isEmpty());
+
+        var email = SES.emailsTo(address).getFirst();
+        assertThat(email.subject()).endsWith("You already have an account");
+        assertThat(email.text()).contains("/forgot").doesNotContain("token=");
+    }
+
+    @Test
+    void a_user_is_notified_of_a_new_password() {
+        LINKS.send(new LinkRequest.PasswordChanged(customer, 1, address, "en", TestClock.now()));
+
+        sending.await().until(() -> !SES.emailsTo(address).isEmpty());
+
+        assertThat(SES.emailsTo(address).getFirst().subject())
+                .endsWith("Your password has been changed");
+    }
+
+    @Test
     void a_user_is_notified_of_a_new_passkey() {
         USERS.send(registered("Jane", "en"));
         awaitVersion(1);

@@ -1,5 +1,6 @@
 package com.winemall.user;
 
+import org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher;
 import com.winemall.settings.ShopUrl;
 import com.winemall.settings.Watchdog;
 import com.winemall.spreadsheets.ColumnChoiceService;
@@ -23,10 +24,15 @@ public class UserApplication {
     }
 
     /// Many clients send their access token with every request. An expired one must not prevent the
-    /// request that would replace it.
+    /// request that would replace it. The only public operation that reads a token is the
+    /// confirmation of an email address.
     @Bean
     BearerTokenResolver bearerTokens(AccessRules rules) {
         var header = new DefaultBearerTokenResolver();
-        return request -> rules.isPublic(request) ? null : header.resolve(request);
+        var confirmation = PathPatternRequestMatcher.pathPattern("/api/users/confirmations");
+        return request ->
+                rules.isPublic(request) && !confirmation.matches(request)
+                        ? null
+                        : header.resolve(request);
     }
 }

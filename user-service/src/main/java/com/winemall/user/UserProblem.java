@@ -12,6 +12,9 @@ public interface UserProblem {
     Problem BAD_CREDENTIALS = new Problem("BAD_CREDENTIALS", 401, "The credentials are not valid");
 
     Problem INVALID_LINK = new Problem("INVALID_LINK", 400, "The link is not valid");
+    Problem LOGIN_REQUIRED =
+            new Problem("LOGIN_REQUIRED", 403, "The link works only with its account's login");
+
     Problem SIGN_UP_REQUIRED =
             new Problem("SIGN_UP_REQUIRED", 422, "The address has no account yet");
     Problem NOT_A_GUEST = new Problem("NOT_A_GUEST", 409, "The customer is not a guest");

@@ -52,11 +52,16 @@ public final class Api {
     }
 
     public Account aUser(String email) {
-        var joined = post("/api/users", signUpOf(email));
+        return aUser(email, PASSWORD);
+    }
+
+    public Account aUser(String email, String password) {
+        var joined =
+                post("/api/users", Map.of("email", email, "password", password, "name", "Anna"));
         if (joined.status() != 201) {
             throw new IllegalStateException("cannot join: " + joined);
         }
-        var tokens = login(email, PASSWORD);
+        var tokens = login(email, password);
         return new Account(
                 joined.text("id"), email, tokens.text("accessToken"), tokens.text("refreshToken"));
     }
@@ -68,6 +73,11 @@ public final class Api {
                 .param(user.id())
                 .update();
         return user;
+    }
+
+    /// Opens a confirmation link with a login.
+    public Response confirm(String token, String[] bearer) {
+        return post("/api/users/confirmations", Map.of("token", token), bearer);
     }
 
     public String administratorToken() {

@@ -70,7 +70,9 @@ public final class UserEvents implements AutoCloseable {
                         switch (event) {
                             case EmailConfirmationRequested request -> request.token();
                             case PasswordResetRequested request -> request.token();
-                            case LinkRequest.PasskeyAdded _, LinkRequest.SecurityChangeMade _ ->
+                            case LinkRequest.PasskeyAdded _,
+                                    LinkRequest.PasswordChanged _,
+                                    LinkRequest.SecurityChangeMade _ ->
                                     null;
                             case LinkRequest.LoginLinkRequested request -> request.token();
                             case StaffInvited request -> request.token();

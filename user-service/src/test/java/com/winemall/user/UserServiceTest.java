@@ -1,5 +1,6 @@
 package com.winemall.user;
 
+import com.winemall.user.password.SaltedEncoder;
 import com.winemall.settings.LocalMall;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestClock;
@@ -17,7 +18,6 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Primary;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.context.TestPropertySource;
 
@@ -47,7 +47,7 @@ public @interface UserServiceTest {
 
         @Bean
         @Primary
-        WatchedEncoder watchedEncoder(PasswordEncoder passwordEncoder) {
+        WatchedEncoder watchedEncoder(SaltedEncoder passwordEncoder) {
             return new WatchedEncoder(passwordEncoder);
         }
 

@@ -1,19 +1,19 @@
 package com.winemall.user;
 
+import com.winemall.user.password.SaltedEncoder;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import org.springframework.security.crypto.password.PasswordEncoder;
 
 /// Counts hashes, and can run a task between a comparison and the use of its result.
-public final class WatchedEncoder implements PasswordEncoder {
+public final class WatchedEncoder implements SaltedEncoder {
 
-    private final PasswordEncoder encoder;
+    private final SaltedEncoder encoder;
     private final AtomicInteger hashes = new AtomicInteger();
     private final AtomicReference<Runnable> interruption = new AtomicReference<>();
 
-    public WatchedEncoder(PasswordEncoder encoder) {
+    public WatchedEncoder(SaltedEncoder encoder) {
         this.encoder = encoder;
     }
 
@@ -33,6 +33,12 @@ public final class WatchedEncoder implements PasswordEncoder {
     public String encode(CharSequence password) {
         hashes.incrementAndGet();
         return Objects.requireNonNull(encoder.encode(password));
+    }
+
+    @Override
+    public String encode(String password, byte[] salt) {
+        hashes.incrementAndGet();
+        return encoder.encode(password, salt);
     }
 
     @Override

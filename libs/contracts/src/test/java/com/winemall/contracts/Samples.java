@@ -1446,12 +1446,25 @@ final class Samples {
                         CUSTOMER, 1, "sommelier@example.com", null, "ko", "oneTimeToken", AT));
         add(
                 topic,
+                "taken",
+                new EmailConfirmationRequested(
+                        CUSTOMER,
+                        1,
+                        "sommelier@example.com",
+                        null,
+                        "ko",
+                        "oneTimeToken",
+                        AT,
+                        true));
+        add(
+                topic,
                 new PasswordResetRequested(
                         CUSTOMER, 3, "sommelier@example.com", "en", "oneTimeToken", false, AT));
         add(
                 topic,
                 new LinkRequest.LoginLinkRequested(
                         CUSTOMER, 3, "sommelier@example.com", "en", "oneTimeToken", AT));
+        add(topic, new LinkRequest.PasswordChanged(CUSTOMER, 3, "sommelier@example.com", "en", AT));
         add(topic, new LinkRequest.PasskeyAdded(CUSTOMER, 3, AT));
         add(
                 topic,

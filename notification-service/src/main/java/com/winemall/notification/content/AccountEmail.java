@@ -9,6 +9,9 @@ public sealed interface AccountEmail extends EmailContent {
     /// @param token the token of the link that confirms the address
     record EmailConfirmation(String token) implements AccountEmail, WithLink {}
 
+    /// Takes the place of an [EmailConfirmation] if the address belongs to another account.
+    record AccountExists(Instant enteredAt) implements AccountEmail {}
+
     /// Goes to the old address when a user requests to change it.
     ///
     /// @param hint a hint at the new address
@@ -25,13 +28,16 @@ public sealed interface AccountEmail extends EmailContent {
     /// @param first whether the user has no password yet
     record PasswordReset(String token, boolean first) implements AccountEmail, WithLink {}
 
+    /// Confirms a new password, and warns the user in case a stranger has set it.
+    record PasswordChanged(Instant changedAt) implements AccountEmail {}
+
     /// @param token the token of the link that logs in, or creates the account
     record LoginLink(String token) implements AccountEmail, WithLink {}
 
     /// Warns the user, in case a stranger has added the passkey.
     record PasskeyAdded(Instant addedAt) implements AccountEmail {}
 
-    /// Confirms that an administrator has erased the account.
+    /// Confirms that the account was deleted by its owner, or at their request.
     record AccountDeleted(Instant deletedAt) implements AccountEmail {}
 
     /// @param token the token of the link that accepts it

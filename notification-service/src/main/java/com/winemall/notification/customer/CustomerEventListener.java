@@ -27,8 +27,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/// Keeps the read model of customers, confirms their decisions about marketing and an erasure by
-/// staff, and writes an email to new VIPs.
+/// Keeps the read model of customers, confirms their decisions about marketing and the deletion of
+/// their accounts, and writes an email to new VIPs.
 @Component
 class CustomerEventListener extends BatchListener<UserEvent> {
 

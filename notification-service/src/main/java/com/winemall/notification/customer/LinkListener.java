@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /// Queues the emails with a link that confirms an address, logs in, resets a password, claims an
-/// account or accepts an invitation, and the notices of a new passkey and for the administrators.
+/// account or accepts an invitation, and the security notices for users and administrators.
 @Component
 class LinkListener extends EmailListener<LinkRequest> {
 
@@ -62,11 +62,7 @@ class LinkListener extends EmailListener<LinkRequest> {
         return switch (request) {
             case LinkRequest.EmailConfirmationRequested it ->
                     Stream.concat(
-                            link(
-                                    it,
-                                    LinkRequest.EmailConfirmationRequested.LIFETIME,
-                                    address(it.email(), it.locale()),
-                                    new AccountEmail.EmailConfirmation(it.token())),
+                            confirmation(it),
                             Stream.ofNullable(it.previousEmail())
                                     .flatMap(previous ->
                                             notice(
@@ -99,6 +95,11 @@ class LinkListener extends EmailListener<LinkRequest> {
                             LinkRequest.StaffInvited.LIFETIME,
                             address(it.email(), it.locale()),
                             new AccountEmail.StaffInvitation(it.token()));
+            case LinkRequest.PasswordChanged it ->
+                    notice(
+                            it,
+                            address(it.email(), it.locale()),
+                            new AccountEmail.PasswordChanged(it.at()));
             case LinkRequest.PasskeyAdded it ->
                     notice(
                             it,
@@ -106,6 +107,17 @@ class LinkListener extends EmailListener<LinkRequest> {
                             new AccountEmail.PasskeyAdded(it.at()));
             case LinkRequest.SecurityChangeMade _ -> Stream.empty();
         };
+    }
+
+    private Stream<Email> confirmation(LinkRequest.EmailConfirmationRequested request) {
+        var to = address(request.email(), request.locale());
+        return Boolean.TRUE.equals(request.taken())
+                ? notice(request, to, new AccountEmail.AccountExists(request.at()))
+                : link(
+                        request,
+                        LinkRequest.EmailConfirmationRequested.LIFETIME,
+                        to,
+                        new AccountEmail.EmailConfirmation(request.token()));
     }
 
     private static Addressee address(String email, String locale) {

@@ -25,7 +25,7 @@ class ConfirmEmailIT extends ShoppingTest {
         button("Resend link").click();
         assertThat(page.getByText("The link is on its way.")).isVisible();
         eventually().until(() -> shop.mailbox().to(user.email()).size() == 2);
-        shop.confirmAddress(user.email());
+        shop.confirmAddress(user.email(), user.password());
         button("Claim coupon").click();
 
         assertThat(button("Return coupon")).isVisible();
@@ -43,26 +43,55 @@ class ConfirmEmailIT extends ShoppingTest {
         assertThat(notice).isVisible();
         assertThat(button("Resend link")).isVisible();
 
-        shop.confirmAddress(user.email());
+        shop.confirmAddress(user.email(), user.password());
         page.reload();
         assertThat(page.locator("button.huge")).isVisible();
         assertThat(notice).isHidden();
     }
 
     @Test
-    void only_a_visitor_is_offered_to_log_in_after_confirming() {
-        var visitor = signUp(shop);
+    void a_link_asks_a_visitor_and_another_user_to_log_in_to_its_account() {
         var user = signUp(shop);
-        var next = page.getByRole(AriaRole.MAIN).getByRole(AriaRole.LINK);
+        var link = shop.awaitLink(user.email(), "/confirm");
+        var prompt = page.getByText("Log in to the account for which you requested this link.");
 
-        page.navigate(shop.awaitLink(visitor.email(), "/confirm"));
-        button("Confirm").click();
-        assertThat(next).hasAttribute("href", "/login");
+        page.navigate(link);
+        assertThat(prompt).isVisible();
 
-        logIn(user);
-        page.navigate(shop.awaitLink(user.email(), "/confirm"));
+        logIn(signUp(shop));
+        page.navigate(link);
         button("Confirm").click();
-        assertThat(next).hasAttribute("href", "/");
+        assertThat(prompt).isVisible();
+
+        page.getByLabel("Email address").fill(user.email());
+        page.getByLabel("Password").fill(user.password());
+        page.keyboard().press("Enter");
+        button("Confirm").click();
+        assertThat(page.getByText("Your email address is confirmed.")).isVisible();
+    }
+
+    @Test
+    void a_new_password_and_a_deletion_are_confirmed_on_the_page_and_by_email() {
+        var user = signUp(shop);
+        var password = unique("another long secret");
+        var form = page.locator("details[open] form");
+        logInWithForm(user);
+
+        open("/account");
+        page.locator("details:has([name=currentPassword]) summary").click();
+        form.locator("[name=currentPassword]").fill(user.password());
+        form.locator("[name=password]").fill(password);
+        page.keyboard().press("Enter");
+        assertThat(page.getByText("Your password has been changed.")).isVisible();
+        shop.awaitEmails(user.email(), "PASSWORD_CHANGED");
+
+        logInWithForm(shop.shopper(user.email(), password).login());
+        open("/account");
+        page.getByText("Delete account").first().click();
+        form.locator("[name=password]").fill(password);
+        page.keyboard().press("Enter");
+        assertThat(page.getByText("Your account has been deleted.")).isVisible();
+        shop.awaitEmails(user.email(), "ACCOUNT_DELETED");
     }
 
     @Test

@@ -332,9 +332,10 @@ class PicturesIT extends ConsoleTest {
 
     /// The customers of load tests have addresses that no picture should show.
     private void signUp(String name, String email) {
-        var account = Map.of("email", email, "name", name, "password", UUID.randomUUID());
+        var password = UUID.randomUUID().toString();
+        var account = Map.of("email", email, "name", name, "password", password);
         shop.gateway().post("/api/users", null, account).expect(201);
-        shop.confirmAddress(email);
+        shop.confirmAddress(email, password);
     }
 
     private void openOnPhone(String path) {

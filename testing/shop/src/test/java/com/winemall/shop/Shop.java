@@ -196,10 +196,11 @@ public final class Shop implements AutoCloseable {
         return awaitLink(address, path).split("token=", 2)[1];
     }
 
-    /// Confirms an address with the newest link that was sent to it.
-    public void confirmAddress(String address) {
-        var token = awaitToken(address, "/confirm");
-        gateway.post("/api/users/confirmations", null, Map.of("token", token)).expect(204);
+    /// Logs in, and confirms the address with the newest link that was sent to it.
+    public void confirmAddress(String address, String password) {
+        var link = Map.of("token", awaitToken(address, "/confirm"));
+        gateway.post("/api/users/confirmations", gateway.login(address, password), link)
+                .expect(204);
     }
 
     /// Returns the kinds of the emails that were sent to an address.

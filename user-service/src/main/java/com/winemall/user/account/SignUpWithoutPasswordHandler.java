@@ -52,8 +52,8 @@ public class SignUpWithoutPasswordHandler {
     ///
     /// @param confirmed false if the address must be confirmed by email
     /// @param marketing true if the person consents; false leaves an imported consent as it is
-    /// @throws EmailTakenException if another user has the address, or has confirmed the same
-    ///   mailbox
+    /// @throws EmailTakenException if the address is confirmed, but it or its mailbox has another
+    ///   owner
     public User handle(
             EmailAddress email,
             boolean confirmed,
@@ -61,12 +61,10 @@ public class SignUpWithoutPasswordHandler {
             Language language,
             boolean marketing) {
         var user = users.findLockedByEmailKey(email.key()).orElse(null);
-        if (user == null) {
-            user = register(email, confirmed, name, language);
-        } else if (user.isUnclaimed() && confirmed) {
+        if (user != null && user.isUnclaimed() && confirmed) {
             claimAccount.claim(user, name, language);
         } else {
-            throw new EmailTakenException(user);
+            user = register(email, confirmed, name, language);
         }
         if (marketing) {
             consents.decide(user, true, MarketingChoice.Source.SIGN_UP);
@@ -100,7 +98,7 @@ public class SignUpWithoutPasswordHandler {
     }
 
     private User register(EmailAddress email, boolean confirmed, String name, Language language) {
-        var user = registerUsers.handle(newUser(email, name, language));
+        var user = registerUsers.signUp(newUser(email, name, language));
         if (confirmed) {
             confirmEmail.confirm(user, email);
         } else {

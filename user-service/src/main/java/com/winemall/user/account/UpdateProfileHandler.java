@@ -1,5 +1,7 @@
 package com.winemall.user.account;
 
+import com.winemall.user.password.LoginAttemptLimiter;
+import com.winemall.user.domain.EmailAddress;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
 import com.winemall.starter.secret.Secret;
@@ -35,6 +37,7 @@ class UpdateProfileHandler {
     private final PasswordChangeService passwordChanges;
     private final UserEventPublisher events;
     private final TransactionOperations transaction;
+    private final LoginAttemptLimiter attempts;
 
     UpdateProfileHandler(
             UserRepository users,
@@ -42,13 +45,15 @@ class UpdateProfileHandler {
             PasswordHasher passwords,
             PasswordChangeService passwordChanges,
             UserEventPublisher events,
-            TransactionOperations transaction) {
+            TransactionOperations transaction,
+            LoginAttemptLimiter attempts) {
         this.users = users;
         this.verifier = verifier;
         this.passwords = passwords;
         this.passwordChanges = passwordChanges;
         this.events = events;
         this.transaction = transaction;
+        this.attempts = attempts;
     }
 
     User handle(CustomerId id, UpdateProfile update) {
@@ -60,8 +65,16 @@ class UpdateProfileHandler {
     }
 
     User handle(VerifiedPassword verified, UpdateProfile update, Secret newPassword) {
-        var hash = passwords.hash(newPassword);
+        var before = verified.user();
+        var hash =
+                before.isProvisional()
+                        ? passwords.hashForAddress(
+                                newPassword, new EmailAddress(before.email()).key())
+                        : passwords.hash(newPassword);
         return transaction.execute(_ -> {
+            if (before.isProvisional()) {
+                attempts.passwordChosen(before.email(), verified.client());
+            }
             var user = verifier.lock(verified);
             passwordChanges.change(user, hash);
             log.atInfo().addKeyValue("customerId", user.id()).log("password changed");

@@ -1,5 +1,8 @@
 package com.winemall.user.account;
 
+import com.winemall.starter.web.ClientNetwork;
+import com.winemall.user.email.MailboxQuota;
+import com.winemall.user.password.LoginAttemptLimiter;
 import com.winemall.contracts.Language;
 import com.winemall.settings.Languages;
 import com.winemall.starter.clients.api.Profile;
@@ -88,6 +91,8 @@ class UserController {
     private final LoginHistoryRepository loginHistory;
     private final ProofOfWorkService proofs;
     private final IdempotencyService idempotency;
+    private final LoginAttemptLimiter attempts;
+    private final MailboxQuota mailboxQuota;
 
     UserController(
             Reauthentication reauthentication,
@@ -102,7 +107,9 @@ class UserController {
             SessionRepository sessions,
             LoginHistoryRepository loginHistory,
             ProofOfWorkService proofs,
-            IdempotencyService idempotency) {
+            IdempotencyService idempotency,
+            LoginAttemptLimiter attempts,
+            MailboxQuota mailboxQuota) {
         this.reauthentication = reauthentication;
         this.users = users;
         this.registerUsers = registerUsers;
@@ -116,26 +123,36 @@ class UserController {
         this.loginHistory = loginHistory;
         this.proofs = proofs;
         this.idempotency = idempotency;
+        this.attempts = attempts;
+        this.mailboxQuota = mailboxQuota;
     }
 
     /// The password is hashed before the transaction, so that no database connection is held
-    /// meanwhile. Hashing is skipped if the address is taken, which is also the case for a retried
-    /// request.
+    /// meanwhile. A known address takes the same steps as a new one.
     @Operation(
             summary = "Sign up",
             description =
                     """
                     Creates an account and emails a confirmation link. `locale` is `ko` (the
                     default), `en` or another shop language. `marketing: true` gives marketing
-                    consent. `EMAIL_TAKEN` includes `unclaimed: true` if the address belongs to an
-                    imported account.
+                    consent.
+
+                    The response does not reveal whether the address has an account. If it has, the
+                    password opens a separate, unconfirmed account, and the owner gets an email.
+                    `EMAIL_TAKEN` means that an account has both this address and this password.
+                    After five sign-ups with one address, the client receives `LOGIN_LOCKED`.
 
                     If the shop requires proof of work, `PROOF_REQUIRED` includes an ALTCHA
                     `challenge` for this address. Solve it and send the payload as `proof`. Each
                     solution is valid for one account.
                     """)
     @PermitAll
-    @ProblemCodes({"400 PASSWORD_TOO_COMMON", "403 PROOF_REQUIRED", "409 EMAIL_TAKEN"})
+    @ProblemCodes({
+        "400 PASSWORD_TOO_COMMON",
+        "403 PROOF_REQUIRED",
+        "409 EMAIL_TAKEN",
+        "429 LOGIN_LOCKED"
+    })
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(
@@ -144,17 +161,18 @@ class UserController {
     ResponseEntity<?> signUp(@Valid @RequestBody SignUp body, HttpServletRequest request) {
         var email = new EmailAddress(body.email());
         var solution = proofs.require(email, body.proof());
-        var holder = users.findByEmailKey(email.key());
-        var hash = holder.isPresent() ? null : passwords.hash(body.password());
+        var hash = passwords.hashForAddress(body.password(), email.key());
+        boolean isHolder = verifier.isPasswordOfHolder(email, body.password());
         return idempotency.once(
                 null,
                 request,
                 body.fingerprint(passwords),
                 () -> {
-                    if (hash == null) {
-                        throw new EmailTakenException(holder.orElseThrow());
-                    }
                     solution.ifPresent(proofs::spend);
+                    attempts.passwordChosen(email.value(), ClientNetwork.of(request));
+                    if (isHolder) {
+                        throw new EmailTakenException();
+                    }
                     var newUser =
                             new NewUser(
                                     email,
@@ -170,7 +188,7 @@ class UserController {
     }
 
     private ResponseEntity<?> register(NewUser newUser, boolean marketing) {
-        var user = registerUsers.handle(newUser);
+        var user = registerUsers.signUp(newUser);
         consents.decide(user, marketing, MarketingChoice.Source.SIGN_UP);
         confirmEmail.request(user, newUser.email());
         log.atInfo().addKeyValue("customerId", user.id()).log("user registered");
@@ -276,8 +294,8 @@ class UserController {
             description =
                     """
                     Updates the name, language or password. A password change requires
-                    `currentPassword`, revokes all sessions, and removes all passkeys and provider
-                    links.
+                    `currentPassword`, revokes all sessions, removes all passkeys and provider links,
+                    and is confirmed by email.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({
@@ -305,7 +323,7 @@ class UserController {
                     """
                     Requires the password. Revokes all access tokens, cancels unpaid orders, and
                     removes waitlist entries and provider links. Paid orders are refunded if they
-                    are for pick-up or have no address.
+                    are for pick-up or have no address. The deletion is confirmed by email.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({
@@ -320,7 +338,8 @@ class UserController {
             Caller caller,
             @Valid @RequestBody AccountDeletionRequest body,
             HttpServletRequest request) {
-        deleteAccount.handle(verifier.verify(caller, body.password(), request));
+        deleteAccount.handle(
+                verifier.verify(caller, body.password(), request), mailboxQuota::takeForNotice);
     }
 
     /// A request to revoke a session.

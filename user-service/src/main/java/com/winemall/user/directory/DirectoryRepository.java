@@ -27,7 +27,7 @@ class DirectoryRepository {
     private static final String EXACT =
             """
             where lower(name) = lower(:text) or email_key = lower(:text)
-               or guest and lower(email collate "C") = lower(:text)
+               or guest and lower(email collate "C") = lower(:text) or shared_email_key = lower(:text)
             """;
     private static final String NEWEST = "order by id desc limit 1000";
 

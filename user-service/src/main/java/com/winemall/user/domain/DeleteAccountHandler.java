@@ -1,5 +1,6 @@
 package com.winemall.user.domain;
 
+import java.util.function.Predicate;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;
@@ -52,10 +53,14 @@ public class DeleteAccountHandler {
         this.clock = clock;
     }
 
+    /// Deletes the caller's own account.
+    ///
+    /// @param mayNotify whether the user can be sent a confirmation
     /// @throws ProblemException `LAST_ADMINISTRATOR`
-    public void handle(VerifiedPassword verified) {
+    public void handle(VerifiedPassword verified, Predicate<User> mayNotify) {
         administrators.lock();
-        delete(verifier.lock(verified));
+        var user = verifier.lock(verified);
+        remove(user, mayNotify.test(user));
     }
 
     /// Deletes an account again whose deletion the database has lost.

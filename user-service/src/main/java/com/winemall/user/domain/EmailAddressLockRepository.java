@@ -27,7 +27,8 @@ public class EmailAddressLockRepository {
 
     /// Reserves an address for a locked user who is about to confirm it.
     ///
-    /// @return false if another user has the address, or has confirmed the same mailbox
+    /// @return false if another user has confirmed the same mailbox, or holds the address and is
+    ///   not [provisional][User#isProvisional]
     public boolean claimForConfirmation(User user, EmailAddress email) {
         return claim(List.of(user), List.of(email), true);
     }
@@ -50,6 +51,8 @@ public class EmailAddressLockRepository {
                                     from user_account
                                     where id <> all(:ids::uuid[])
                                       and (email_key = any(:keys::text[])
+                                           and (not :confirmed or email_confirmed or unclaimed
+                                                or role <> 'CUSTOMER')
                                            or :confirmed
                                               and confirmed_mailbox = any(:mailboxes::text[])))
                                 """)

@@ -1,5 +1,6 @@
 package com.winemall.user.domain;
 
+import java.util.Optional;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ClientNetwork;
@@ -38,27 +39,43 @@ public class PasswordVerifier {
     /// @throws ProblemException `BAD_CREDENTIALS` or `LOGIN_LOCKED`
     public VerifiedPassword verify(Caller caller, Secret password, HttpServletRequest request) {
         var user = users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
-        return verify(user.email(), password, ClientNetwork.of(request));
+        var client = ClientNetwork.of(request);
+        attempts.check(user.email(), client);
+        if (!matches(password, user)) {
+            throw failure(user.email(), client, user);
+        }
+        return new VerifiedPassword(user, client);
     }
 
+    /// Finds the account with this address and password. Only the owner of the address logs in with
+    /// one hash. All other attempts take two, whichever accounts the address has.
+    ///
     /// @param client the browser or network for which failures are counted, together with the
     ///   address
     /// @throws ProblemException `BAD_CREDENTIALS` or `LOGIN_LOCKED`
     public VerifiedPassword verify(String email, Secret password, String client) {
         attempts.check(email, client);
-        var user = find(email);
-        boolean matches =
-                user == null
-                        ? passwords.matchesDummy(password)
-                        : passwords.matches(password, user.passwordHash());
-        if (user == null || !matches) {
-            if (user != null) {
-                SecurityLog.about(user.id()).log("wrong password");
-            }
-            attempts.failed(email, client);
-            throw badCredentials();
+        if (!EmailAddress.isValid(email)) {
+            throw failure(email, client, null);
+        }
+        var key = new EmailAddress(email).key();
+        var holder = users.findByEmailKey(key).orElse(null);
+        var user = matches(password, holder) ? holder : null;
+        if (user == null || user.isProvisional()) {
+            var hash = passwords.hashForLookup(password, key);
+            var sharing = users.findFirstBySharedEmailKeyAndPasswordHashOrderById(key, hash);
+            user = Optional.ofNullable(user).or(() -> sharing).orElse(null);
+        }
+        if (user == null) {
+            throw failure(email, client, holder);
         }
         return new VerifiedPassword(user, client);
+    }
+
+    /// Whether the account that holds an address has this password. The caller has to [count the
+    /// attempt][LoginAttemptLimiter#passwordChosen].
+    public boolean isPasswordOfHolder(EmailAddress email, Secret password) {
+        return matches(password, users.findByEmailKey(email.key()).orElse(null));
     }
 
     /// Locks the user for the current transaction. The row that counts wrong passwords is locked
@@ -70,17 +87,30 @@ public class PasswordVerifier {
     @Transactional(propagation = Propagation.MANDATORY)
     public User lock(VerifiedPassword verified) {
         var before = verified.user();
-        attempts.succeeded(before.email(), verified.client());
+        if (before.isProvisional()) {
+            // Anybody can sign up with the address, and could then clear their wrong guesses.
+            attempts.check(before.email(), verified.client());
+        } else {
+            attempts.succeeded(before.email(), verified.client());
+        }
         return users.findLockedById(before.id().value())
                 .filter(user -> user.passwordHash().equals(before.passwordHash()))
                 .map(AccountBlockedException::check)
                 .orElseThrow(PasswordVerifier::badCredentials);
     }
 
-    private @Nullable User find(String email) {
-        return EmailAddress.isValid(email)
-                ? users.findByEmailKey(new EmailAddress(email).key()).orElse(null)
-                : null;
+    private boolean matches(Secret password, @Nullable User user) {
+        return user == null
+                ? passwords.matchesDummy(password)
+                : passwords.matches(password, user.passwordHash());
+    }
+
+    private ProblemException failure(String email, String client, @Nullable User user) {
+        if (user != null) {
+            SecurityLog.about(user.id()).log("wrong password");
+        }
+        attempts.failed(email, client);
+        return badCredentials();
     }
 
     private static ProblemException badCredentials() {

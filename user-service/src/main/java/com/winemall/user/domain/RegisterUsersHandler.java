@@ -42,11 +42,34 @@ public class RegisterUsersHandler {
         return add(newUsers.stream().map(one -> new User(ids.next(), one, now)).toList());
     }
 
+    /// Adds an unconfirmed customer, whether or not another account holds the address.
+    ///
+    /// @throws EmailTakenException if an account has both this address and this password hash
+    public User signUp(NewUser newUser) {
+        var user = new User(ids.next(), newUser, clock.instant());
+        var key = newUser.email().key();
+        // An account is locked before its address, here as everywhere.
+        users.findLockedByEmailKey(key);
+        if (!emailLocks.claimForSignUp(List.of(user))) {
+            user.shareEmail();
+        }
+        var hash = newUser.passwordHash();
+        if (users.findByEmailKey(key).filter(it -> it.passwordHash().equals(hash)).isPresent()
+                || users.findFirstBySharedEmailKeyAndPasswordHashOrderById(key, hash).isPresent()) {
+            throw new EmailTakenException();
+        }
+        return store(user);
+    }
+
     /// Adds a guest. It takes no lock and looks nothing up, so neither its result nor its duration
     /// shows whether the address is known.
     public User addGuest(NewUser newUser) {
         var user = new User(ids.next(), newUser, clock.instant());
         user.becomeGuest(newUser.passwordHash());
+        return store(user);
+    }
+
+    private User store(User user) {
         users.saveAndFlush(user);
         events.publishRegistrations(List.of(user));
         return user;

@@ -49,11 +49,14 @@ public final class User extends EntityWithAssignedId<UUID> {
     private Instant createdAt;
     private String email;
 
-    /// The address in lower case, which the database generates for accounts. It is mapped only for
-    /// queries.
+    /// The address in lower case, which the database derives for the one account that holds it. It
+    /// is mapped only for queries.
     @Column(insertable = false, updatable = false)
     @SuppressWarnings("UnusedVariable")
     private @Nullable String emailKey;
+
+    /// Takes the place of [#emailKey] if another account held the address at the sign-up.
+    private @Nullable String sharedEmailKey;
 
     private String name;
     private String passwordHash;
@@ -336,6 +339,21 @@ public final class User extends EntityWithAssignedId<UUID> {
         return !emailConfirmed && !unclaimed;
     }
 
+    /// Whether this is an unconfirmed customer, who may be a stranger to the address. Whoever
+    /// proves the mailbox with another account takes the address (ADR 113).
+    public boolean isProvisional() {
+        return isUnconfirmed() && role == Role.CUSTOMER;
+    }
+
+    /// Whether another account held the address at the sign-up. No response may depend on this.
+    public boolean sharesEmail() {
+        return sharedEmailKey != null;
+    }
+
+    void shareEmail() {
+        sharedEmailKey = new EmailAddress(email).key();
+    }
+
     /// Marks a new user as an imported account, which its customer has to claim by a link.
     void markImported() {
         importedAt = createdAt;
@@ -346,6 +364,7 @@ public final class User extends EntityWithAssignedId<UUID> {
     /// log in.
     public void becomeGuest(String noPassword) {
         guest = true;
+        sharedEmailKey = null;
         passwordHash = noPassword;
         identityHash = null;
     }
@@ -490,6 +509,7 @@ public final class User extends EntityWithAssignedId<UUID> {
         }
         confirmedAt = emailConfirmed ? confirmedAt : Objects.requireNonNullElse(importedAt, now);
         email = confirmed.value();
+        sharedEmailKey = null;
         emailConfirmed = true;
         confirmedMailbox = confirmed.mailbox();
     }

@@ -20,10 +20,15 @@ public interface UserRepository extends Repository<User, UUID> {
     /// This is a query, because `findById` would report a lost connection as a missing user.
     Optional<User> findOneById(UUID id);
 
-    /// Finds an account, and never a guest.
+    /// Finds the account that holds an address: never a guest, nor one that
+    /// [shares][User#sharesEmail] it.
     ///
     /// @param key an [EmailAddress#key()]
     Optional<User> findByEmailKey(String key);
+
+    Optional<User> findFirstBySharedEmailKey(String key);
+
+    Optional<User> findFirstBySharedEmailKeyAndPasswordHashOrderById(String key, String hash);
 
     /// Locks the row until the transaction ends, as each change of a user and each login does. The
     /// transaction must not have loaded the user before, because Hibernate would not read the row
@@ -38,6 +43,10 @@ public interface UserRepository extends Repository<User, UUID> {
     /// Locks the rows like [#findLockedById], in the order of their ids.
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     List<User> findLockedByIdInOrderById(Collection<UUID> ids);
+
+    /// Locks the rows like [#findLockedById], in the order of their ids.
+    @Lock(LockModeType.PESSIMISTIC_WRITE)
+    List<User> findLockedByEmailKeyOrSharedEmailKeyOrderById(String key, String sameKey);
 
     /// Locks the rows like [#findLockedById], in the order of their ids.
     @Lock(LockModeType.PESSIMISTIC_WRITE)

@@ -1,5 +1,6 @@
 package com.winemall.user.email;
 
+import com.winemall.contracts.user.LinkRequest.AccountClaimRequested;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.user.LinkRequest.LoginLinkRequested;
@@ -65,9 +66,30 @@ class AccessLinkSender {
                 .ifPresent(events::publishRequest);
     }
 
+    /// The [MailboxQuota] does not apply, because the address comes from the merchant, and a
+    /// stranger could use that quota up.
+    ///
+    /// @param toGroup whether the email can wait for more urgent ones
+    /// @return false if no link was sent, because the limit of links is reached
+    boolean sendClaimLink(User user, Requester requester, boolean toGroup) {
+        var request =
+                tokens.create(user.id(), Purpose.CLAIM_ACCOUNT, user.email(), requester, () -> true)
+                        .map(token ->
+                                new AccountClaimRequested(
+                                        user.id(),
+                                        user.version(),
+                                        user.email(),
+                                        user.locale().code(),
+                                        events.seal(token),
+                                        toGroup,
+                                        clock.instant()));
+        request.ifPresent(events::publishRequest);
+        return request.isPresent();
+    }
+
     /// Sends a login link to an address that has no account. Using it creates one.
     void sendSignUpLink(EmailAddress email, Language language) {
-        if (quota.take(email)) {
+        if (quota.takeForAccess(email)) {
             events.publishRequest(
                     new LoginLinkRequested(
                             new CustomerId(ids.next()),
@@ -85,7 +107,9 @@ class AccessLinkSender {
                         purpose,
                         user.email(),
                         Requester.VISITOR,
-                        () -> !user.isUnconfirmed() || quota.take(new EmailAddress(user.email())))
+                        () ->
+                                !user.isUnconfirmed()
+                                        || quota.takeForAccess(new EmailAddress(user.email())))
                 .map(events::seal);
     }
 }

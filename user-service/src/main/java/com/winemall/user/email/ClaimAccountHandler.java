@@ -1,7 +1,6 @@
 package com.winemall.user.email;
 
 import com.winemall.contracts.Language;
-import com.winemall.contracts.user.LinkRequest.AccountClaimRequested;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.consent.MarketingConsentService;
@@ -9,11 +8,9 @@ import com.winemall.user.domain.AccountDeletedException;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.MarketingChoice.Source;
 import com.winemall.user.domain.User;
-import com.winemall.user.domain.UserEventPublisher;
 import com.winemall.user.domain.UserRepository;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.email.EmailTokenRepository.Requester;
-import java.time.Clock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,30 +30,26 @@ public class ClaimAccountHandler {
     private final EmailTokenRepository tokens;
     private final ConfirmEmailHandler confirmEmail;
     private final MarketingConsentService consents;
-    private final UserEventPublisher events;
-    private final Clock clock;
+    private final AccessLinkSender links;
 
     ClaimAccountHandler(
             UserRepository users,
             EmailTokenRepository tokens,
             ConfirmEmailHandler confirmEmail,
             MarketingConsentService consents,
-            UserEventPublisher events,
-            Clock clock) {
+            AccessLinkSender links) {
         this.users = users;
         this.tokens = tokens;
         this.confirmEmail = confirmEmail;
         this.consents = consents;
-        this.events = events;
-        this.clock = clock;
+        this.links = links;
     }
 
-    /// Sends the link that claims an unclaimed account. The [MailboxQuota] does not apply, because
-    /// the address comes from the merchant, and a stranger could use that quota up by signing up.
+    /// Sends the link that claims an unclaimed account.
     ///
     /// @return false if no link was sent, because the limit of links is reached
     public boolean sendLink(User user, Requester requester) {
-        return requestEmail(user, requester, false);
+        return links.sendClaimLink(user, requester, false);
     }
 
     /// Sends the link as one of many, in an email that waits for more urgent ones.
@@ -65,23 +58,7 @@ public class ClaimAccountHandler {
     /// @return false if no link was sent, because the user has a valid one from staff
     public boolean inviteWithGroup(User user) {
         return !tokens.hasLinkFromStaff(user.id(), Purpose.CLAIM_ACCOUNT)
-                && requestEmail(user, Requester.STAFF, true);
-    }
-
-    private boolean requestEmail(User user, Requester requester, boolean toGroup) {
-        var request =
-                tokens.create(user.id(), Purpose.CLAIM_ACCOUNT, user.email(), requester, () -> true)
-                        .map(token ->
-                                new AccountClaimRequested(
-                                        user.id(),
-                                        user.version(),
-                                        user.email(),
-                                        user.locale().code(),
-                                        events.seal(token),
-                                        toGroup,
-                                        clock.instant()));
-        request.ifPresent(events::publishRequest);
-        return request.isPresent();
+                && links.sendClaimLink(user, Requester.STAFF, true);
     }
 
     /// Returns the account that a link would claim.

@@ -62,14 +62,14 @@ class ConfirmEmailController {
                     The change takes effect when the new address is confirmed, and the old address
                     is notified. A `passwordless` user with an unconfirmed address omits the
                     password and must use the first access token of a provider login, within 10
-                    minutes; otherwise the request returns `FRESH_LOGIN_REQUIRED`.
+                    minutes; otherwise the request returns `FRESH_LOGIN_REQUIRED`. The response is the
+                    same if the address has an account, whose owner gets a notice instead of a link.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({
         "401 BAD_CREDENTIALS",
         "403 ACCOUNT_BLOCKED",
         "403 FRESH_LOGIN_REQUIRED",
-        "409 EMAIL_TAKEN",
         "429 LOGIN_LOCKED"
     })
     @PostMapping("/me/email")
@@ -118,16 +118,18 @@ class ConfirmEmailController {
             description =
                     """
                     Takes the token from the `/confirm?token=` link emailed after sign-up or an
-                    email change. Returns `EMAIL_TAKEN` if another account has confirmed the same
+                    email change. Returns `LOGIN_REQUIRED` without the access token of the account
+                    that requested the link. Other unconfirmed accounts with the address become
+                    guests. Returns `EMAIL_TAKEN` if another account has confirmed the same
                     mailbox (`a+x@` counts as `a@`). Until confirmation, sale entries, coupon claims
                     and backorders are rejected with `EMAIL_NOT_CONFIRMED`.
                     """)
     @PermitAll
-    @ProblemCodes({"400 INVALID_LINK", "409 EMAIL_TAKEN"})
+    @ProblemCodes({"400 INVALID_LINK", "403 LOGIN_REQUIRED", "409 EMAIL_TAKEN"})
     @PostMapping("/confirmations")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void confirmEmail(@Valid @RequestBody Confirmation body) {
-        confirmEmail.confirm(body.token());
+    void confirmEmail(@Nullable Caller caller, @Valid @RequestBody Confirmation body) {
+        confirmEmail.confirm(body.token(), caller == null ? null : caller.id());
     }
 
     /// A request to change the email address.

@@ -1,5 +1,6 @@
 package com.winemall.user.email;
 
+import com.winemall.user.UserProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.starter.secret.Secret;
@@ -42,6 +43,8 @@ public class ConfirmEmailHandler {
     private final FormerMailboxRepository mailboxes;
     private final UserEventPublisher events;
     private final Clock clock;
+    private final AccessLinkSender links;
+    private final ReplaceAccountHandler replaceAccount;
 
     ConfirmEmailHandler(
             UserRepository users,
@@ -51,7 +54,9 @@ public class ConfirmEmailHandler {
             MailboxQuota quota,
             FormerMailboxRepository mailboxes,
             UserEventPublisher events,
-            Clock clock) {
+            Clock clock,
+            AccessLinkSender links,
+            ReplaceAccountHandler replaceAccount) {
         this.users = users;
         this.emailLocks = emailLocks;
         this.verifier = verifier;
@@ -60,13 +65,13 @@ public class ConfirmEmailHandler {
         this.mailboxes = mailboxes;
         this.events = events;
         this.clock = clock;
+        this.links = links;
+        this.replaceAccount = replaceAccount;
     }
 
     /// Sends a link to the user's own address, or to a new one.
-    ///
-    /// @throws EmailTakenException if the address belongs to another user
     void request(VerifiedPassword verified, EmailAddress email) {
-        requestIfFree(verifier.lock(verified), email);
+        request(verifier.lock(verified), email);
     }
 
     /// Lets a user without a password correct a mistyped address. Such a user cannot set a password
@@ -82,61 +87,67 @@ public class ConfirmEmailHandler {
             return false;
         }
         FreshLoginRequiredException.check(providerLogin, clock.instant());
-        requestIfFree(user, email);
+        request(user, email);
         return true;
     }
 
-    private void requestIfFree(User user, EmailAddress email) {
-        users.findByEmailKey(email.key())
-                .filter(holder -> !holder.id().equals(user.id()))
-                .ifPresent(_ -> {
-                    throw new EmailTakenException();
-                });
-        request(user, email);
-    }
-
-    /// @param user an account, not a guest
-    /// @return false if no link was sent, because the limit of links is reached
-    public boolean request(User user, EmailAddress email) {
-        var request =
-                tokens.create(
-                                user.id(),
-                                Purpose.CONFIRM_EMAIL,
-                                email.value(),
-                                Requester.VISITOR,
-                                () -> quota.take(email))
-                        .map(token ->
-                                new EmailConfirmationRequested(
-                                        user.id(),
-                                        user.version(),
-                                        email.value(),
-                                        addressToNotify(user, email),
-                                        user.locale().code(),
-                                        events.seal(token),
-                                        clock.instant()));
-        request.ifPresent(events::publishRequest);
-        return request.isPresent();
-    }
-
-    /// Returns the address that is notified of its replacement, if any. An unconfirmed one may be a
-    /// stranger's, so the notice counts against its quota.
-    private @Nullable String addressToNotify(User user, EmailAddress requested) {
-        if (user.email().equals(requested.value())) {
-            return null;
-        }
-        return user.emailConfirmed() || quota.take(new EmailAddress(user.email()))
-                ? user.email()
-                : null;
-    }
-
-    /// Confirms the address of a link. Opening the link again does no harm.
+    /// If the address has another owner, that owner is notified instead. The result is the same, so
+    /// that the user does not learn of it.
     ///
-    /// @throws ProblemException `INVALID_LINK`, or `EMAIL_TAKEN` if another user has the address or
-    ///   has confirmed the same mailbox
-    void confirm(Secret token) {
+    /// @param user an account, not a guest
+    /// @return false if nothing was sent, because the limit of links is reached
+    public boolean request(User user, EmailAddress email) {
+        var token =
+                tokens.create(
+                        user.id(),
+                        Purpose.CONFIRM_EMAIL,
+                        email.value(),
+                        Requester.VISITOR,
+                        () -> quota.takeForAccount(email));
+        token.ifPresent(it -> send(user, email, it));
+        return token.isPresent();
+    }
+
+    private void send(User user, EmailAddress email, Secret token) {
+        boolean isChange = !user.email().equals(email.value());
+        var owner =
+                users.findByEmailKey(email.key())
+                        .filter(it -> !it.id().equals(user.id()) && !it.isProvisional())
+                        .orElse(null);
+        if (owner != null && owner.isUnclaimed() && !isChange) {
+            links.sendClaimLink(owner, Requester.VISITOR, false);
+            return;
+        }
+        events.publishRequest(
+                new EmailConfirmationRequested(
+                        user.id(),
+                        user.version(),
+                        email.value(),
+                        isChange && quota.takeForNotice(user) ? user.email() : null,
+                        user.locale().code(),
+                        events.seal(token),
+                        clock.instant(),
+                        owner == null ? null : Boolean.TRUE));
+    }
+
+    /// Confirms the address of a link. This takes both the link and the login, because a stranger
+    /// may have requested the link. Opening it again does no harm.
+    ///
+    /// @param caller the user who is logged in, if any
+    /// @throws ProblemException `INVALID_LINK`, `LOGIN_REQUIRED`, or `EMAIL_TAKEN` if the address
+    ///   or its mailbox has another owner
+    void confirm(Secret token, @Nullable CustomerId caller) {
         var link = tokens.find(token, Purpose.CONFIRM_EMAIL).orElseThrow(InvalidLinkException::new);
+        if (caller == null || !caller.value().equals(link.customerId())) {
+            throw new ProblemException(
+                    UserProblem.LOGIN_REQUIRED, "Log in to the account that requested this link");
+        }
         var user =
                 users.findLockedById(link.customerId()).orElseThrow(AccountDeletedException::new);
+        // The account may have been replaced before this request got the lock.
+        if (tokens.find(token, Purpose.CONFIRM_EMAIL).isEmpty()) {
+            throw new InvalidLinkException();
+        }
         confirm(user, new EmailAddress(link.email()));
     }
 
@@ -146,16 +157,19 @@ public class ConfirmEmailHandler {
     /// @param user the locked user
     void confirmIfFree(User user) {
         var email = new EmailAddress(user.email());
-        if (!user.emailConfirmed() && emailLocks.claimForConfirmation(user, email)) {
+        if (emailLocks.claimForConfirmation(user, email)) {
             confirm(user, email);
         }
     }
 
-    /// @param user the user, which must be locked or new
+    /// Gives an address to a user, and takes it from all provisional accounts.
+    ///
+    /// @param user the locked or new user, whose credentials the mailbox's owner has shown or set
     public void confirm(User user, EmailAddress email) {
         if (!emailLocks.claimForConfirmation(user, email)) {
             throw new EmailTakenException();
         }
+        replaceAccount.replaceOthers(email, user);
         boolean changed = !user.email().equals(email.value());
         if (!user.emailConfirmed() && mailboxes.contains(email)) {
             // The time is rounded up, because access tokens carry it in whole seconds.

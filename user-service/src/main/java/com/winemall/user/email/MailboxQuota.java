@@ -1,5 +1,6 @@
 package com.winemall.user.email;
 
+import com.winemall.user.domain.User;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.security.FixedWindowCounter;
@@ -21,7 +22,7 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 /// Each client network has a quota of its own, and so have the tagged addresses, so that a stranger
 /// cannot use up the owner's links.
 @Component
-class MailboxQuota implements RetentionPolicyProvider {
+public class MailboxQuota implements RetentionPolicyProvider {
 
     /// The links to one mailbox that one client network can request in a day.
     static final int LINKS_MAX = 10;
@@ -38,13 +39,35 @@ class MailboxQuota implements RetentionPolicyProvider {
         this.secret = secret;
     }
 
-    /// Counts a link that the current request sends.
+    /// Counts a login or reset link that the current request sends.
     ///
     /// @return false if the mailbox has had its links for today
-    boolean take(EmailAddress email) {
+    boolean takeForAccess(EmailAddress email) {
+        return take("", email);
+    }
+
+    /// Counts an email that an account causes for an address which it has not confirmed. The caller
+    /// can see when this count is used up, so it is separate from that of [#takeForAccess], which
+    /// depends on whether the address has an account.
+    ///
+    /// @return false if the mailbox has had its emails for today
+    boolean takeForAccount(EmailAddress email) {
+        return take(" by account", email);
+    }
+
+    /// Counts a notice about an account, if its address is not confirmed.
+    ///
+    /// @return false if the quota is used up, or if the reader would mistake the notice for one
+    ///   about the account that holds the address
+    public boolean takeForNotice(User user) {
+        return user.emailConfirmed()
+                || (takeForAccount(new EmailAddress(user.email())) && !user.sharesEmail());
+    }
+
+    private boolean take(String scope, EmailAddress email) {
         var request = (ServletRequestAttributes) RequestContextHolder.currentRequestAttributes();
         var network = ClientNetwork.of(request.getRequest());
-        var mailbox = email.mailbox() + (email.value().contains("+") ? " tagged" : "");
+        var mailbox = email.mailbox() + (email.value().contains("+") ? " tagged" : "") + scope;
         return count(network + " " + mailbox) <= LINKS_MAX && count(mailbox) <= TOTAL_LINKS_MAX;
     }
 

@@ -1,5 +1,8 @@
 package com.winemall.user.email;
 
+import com.winemall.contracts.user.LinkRequest.PasswordChanged;
+import com.winemall.user.domain.UserEventPublisher;
+import java.time.Clock;
 import com.winemall.user.domain.User;
 import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.session.SessionRepository;
@@ -15,22 +18,47 @@ public class PasswordChangeService {
     private final PasskeyRepository passkeys;
     private final SessionRepository sessions;
     private final EmailTokenRepository tokens;
+    private final MailboxQuota quota;
+    private final UserEventPublisher events;
+    private final Clock clock;
 
     PasswordChangeService(
             AccountRecovery recovery,
             PasskeyRepository passkeys,
             SessionRepository sessions,
-            EmailTokenRepository tokens) {
+            EmailTokenRepository tokens,
+            MailboxQuota quota,
+            UserEventPublisher events,
+            Clock clock) {
         this.recovery = recovery;
         this.passkeys = passkeys;
         this.sessions = sessions;
         this.tokens = tokens;
+        this.quota = quota;
+        this.events = events;
+        this.clock = clock;
     }
 
+    /// Also confirms the change by email, unless this is the first password.
+    ///
     /// @param user the locked user, which the caller saves afterwards
     public void change(User user, String newHash) {
-        recovery.recover(user);
+        revokeAccess(user);
+        if (user.hasPassword() && quota.takeForNotice(user)) {
+            events.publishRequest(
+                    new PasswordChanged(
+                            user.id(),
+                            user.version(),
+                            user.email(),
+                            user.locale().code(),
+                            clock.instant()));
+        }
         user.changePassword(newHash);
+    }
+
+    /// @param user the locked user, whose password the caller replaces
+    void revokeAccess(User user) {
+        recovery.recover(user);
         passkeys.removeAll(user.id());
         sessions.endAll(user.id(), user.version());
         tokens.deleteAll(user.id());

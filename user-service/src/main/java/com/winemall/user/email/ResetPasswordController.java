@@ -5,14 +5,9 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.tokens.Role;
 import com.winemall.user.domain.AccountDeletedException;
-import com.winemall.user.domain.AccountReplaced;
 import com.winemall.user.domain.EmailAddress;
-import com.winemall.user.domain.NewUser;
-import com.winemall.user.domain.RegisterUsersHandler;
 import com.winemall.user.domain.User;
-import com.winemall.user.domain.UserEventPublisher;
 import com.winemall.user.domain.UserRepository;
 import com.winemall.user.domain.ValidEmailAddress;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
@@ -27,7 +22,6 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.http.HttpStatus;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -54,9 +48,7 @@ class ResetPasswordController {
     private final LoginAttemptLimiter attempts;
     private final PasswordChangeService passwordChanges;
     private final TransactionOperations transaction;
-    private final RegisterUsersHandler registerUsers;
-    private final UserEventPublisher events;
-    private final ApplicationEventPublisher listeners;
+    private final ReplaceAccountHandler replaceAccount;
 
     ResetPasswordController(
             UserRepository users,
@@ -69,9 +61,7 @@ class ResetPasswordController {
             LoginAttemptLimiter attempts,
             PasswordChangeService passwordChanges,
             TransactionOperations transaction,
-            RegisterUsersHandler registerUsers,
-            UserEventPublisher events,
-            ApplicationEventPublisher listeners) {
+            ReplaceAccountHandler replaceAccount) {
         this.users = users;
         this.tokens = tokens;
         this.links = links;
@@ -82,9 +72,7 @@ class ResetPasswordController {
         this.attempts = attempts;
         this.passwordChanges = passwordChanges;
         this.transaction = transaction;
-        this.registerUsers = registerUsers;
-        this.events = events;
-        this.listeners = listeners;
+        this.replaceAccount = replaceAccount;
     }
 
     /// The response does not reveal whether the address has an account.
@@ -100,8 +88,15 @@ class ResetPasswordController {
     @ResponseStatus(HttpStatus.ACCEPTED)
     void request(@Valid @RequestBody PasswordResetLinkRequest body) {
         var email = new EmailAddress(body.email());
-        transaction.executeWithoutResult(
-                _ -> users.findByEmailKey(email.key()).ifPresent(this::sendLink));
+        transaction.executeWithoutResult(_ ->
+                users.findByEmailKey(email.key())
+                        .ifPresentOrElse(this::sendLink, () -> sendSignUpLink(email)));
+    }
+
+    /// An account that shares an address remains when the holder is gone. A login link replaces it.
+    private void sendSignUpLink(EmailAddress email) {
+        users.findFirstBySharedEmailKey(email.key())
+                .ifPresent(user -> links.sendSignUpLink(email, user.locale()));
     }
 
     /// An unclaimed account has never had a password, so it gets the link that claims it.
@@ -125,7 +120,8 @@ class ResetPasswordController {
                     sessions. Returns the profile, whose `email` a client needs to log in.
 
                     An unconfirmed customer account may be a stranger's, so the address gets a new
-                    account instead. The earlier one becomes a guest, whose orders can be claimed.
+                    account instead. Its unconfirmed accounts become guests, whose orders can be
+                    claimed.
                     """)
     @PermitAll
     @ProblemCodes({"400 INVALID_LINK", "400 PASSWORD_TOO_COMMON"})
@@ -144,10 +140,7 @@ class ResetPasswordController {
             if (tokens.find(body.token(), purpose).isEmpty()) {
                 throw new InvalidLinkException();
             }
-            passwordChanges.change(user, hash);
-            var account =
-                    user.isUnconfirmed() && user.role() == Role.CUSTOMER ? replace(user) : user;
-            users.saveAndFlush(account);
+            var account = withPassword(user, hash);
             confirmEmail.confirmIfFree(account);
             if (isRecovery) {
                 recoverAdministrator.handle(account);
@@ -157,26 +150,13 @@ class ResetPasswordController {
         });
     }
 
-    /// Gives the owner of the address a new account, so that they inherit no age verification,
-    /// consent, order or block from a stranger who signed up with it (account pre-hijacking).
-    private User replace(User unconfirmed) {
-        var newUser =
-                new NewUser(
-                        new EmailAddress(unconfirmed.email()),
-                        unconfirmed.name(),
-                        unconfirmed.passwordHash(),
-                        unconfirmed.locale(),
-                        Role.CUSTOMER,
-                        false);
-        unconfirmed.becomeGuest(passwords.none());
-        events.publishChange(users.saveAndFlush(unconfirmed));
-        var successor =
-                registerUsers.handle(
-                        Boolean.TRUE.equals(unconfirmed.profile().localeIsDefault())
-                                ? newUser.withLocaleAsDefault()
-                                : newUser);
-        listeners.publishEvent(new AccountReplaced(unconfirmed.id(), successor.id()));
-        return successor;
+    private User withPassword(User user, String hash) {
+        if (user.isProvisional()) {
+            return replaceAccount.replaceWithNew(user, hash);
+        }
+        passwordChanges.change(user, hash);
+        users.saveAndFlush(user);
+        return user;
     }
 
     /// A request for a password reset link.

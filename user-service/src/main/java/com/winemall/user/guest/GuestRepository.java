@@ -21,10 +21,14 @@ class GuestRepository {
         this.jdbc = jdbc;
     }
 
-    /// Returns the guests who have exactly this address, ignoring case.
+    /// Returns the guests who have exactly this address, ignoring case, and the unconfirmed
+    /// accounts that share it.
     List<CustomerId> withEmail(EmailAddress email) {
         return jdbc.sql(
-                        "select id from user_account where guest and lower(email collate \"C\") = :key")
+                        """
+                        select id from user_account
+                        where guest and lower(email collate "C") = :key or shared_email_key = :key
+                        """)
                 .param("key", email.key())
                 .query((row, _) -> new CustomerId(row.getObject("id", UUID.class)))
                 .list();

@@ -1,5 +1,6 @@
 package com.winemall.user.login;
 
+import com.winemall.user.domain.VerifiedPassword;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
@@ -41,9 +42,13 @@ class LoginHandler {
     /// @throws ProblemException `BAD_CREDENTIALS`, `LOGIN_LOCKED`, `CODE_REQUIRED` or
     ///   `WRONG_TWO_FACTOR_CODE`
     TokenPair login(Credentials credentials, String client) {
-        var verified = verifier.verify(credentials.email(), credentials.password(), client);
-        boolean isCodeVerified =
-                credentials.code() != null && twoFactor.verify(verified.user(), credentials.code());
+        return login(
+                verifier.verify(credentials.email(), credentials.password(), client),
+                credentials.code());
+    }
+
+    TokenPair login(VerifiedPassword verified, @Nullable Secret code) {
+        boolean isCodeVerified = code != null && twoFactor.verify(verified.user(), code);
         return transaction.execute(_ -> {
             var user = verifier.lock(verified);
             if (!isCodeVerified) {

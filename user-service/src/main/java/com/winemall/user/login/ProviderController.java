@@ -147,7 +147,9 @@ class ProviderController {
                     Use this when `POST /api/session/providers/{id}/code` did not log the browser
                     in. Creates an account and logs in. The profile has `passwordless: true` until a
                     password is set through a reset. If the provider has verified an unclaimed
-                    account's email address, that account is claimed instead.
+                    account's email address, that account is claimed instead. Only an address that
+                    the provider has verified can return `EMAIL_TAKEN`; any other is treated as by
+                    `POST /api/users`.
                     """)
     @PermitAll
     @ProblemCodes({

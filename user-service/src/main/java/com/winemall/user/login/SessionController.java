@@ -1,5 +1,6 @@
 package com.winemall.user.login;
 
+import com.winemall.user.domain.PasswordVerifier;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
@@ -29,16 +30,19 @@ class SessionController {
     private final LoginHandler handler;
     private final SessionRepository sessions;
     private final SessionCookieService cookies;
+    private final PasswordVerifier verifier;
 
     SessionController(
             TokenRefreshHandler refreshes,
             LoginHandler handler,
             SessionRepository sessions,
-            SessionCookieService cookies) {
+            SessionCookieService cookies,
+            PasswordVerifier verifier) {
         this.refreshes = refreshes;
         this.handler = handler;
         this.sessions = sessions;
         this.cookies = cookies;
+        this.verifier = verifier;
     }
 
     @Operation(
@@ -62,9 +66,13 @@ class SessionController {
             @Valid @RequestBody Credentials body,
             HttpServletRequest request,
             HttpServletResponse response) {
-        var tokens = handler.login(body, cookies.client(request, body.email()));
-        cookies.logIn(request, response, tokens);
-        cookies.rememberBrowser(request, response, body.email());
+        var client = cookies.client(request, body.email());
+        var verified = verifier.verify(body.email(), body.password(), client);
+        cookies.logIn(request, response, handler.login(verified, body.code()));
+        // Each such cookie allows further guesses, and anybody can sign up with the address.
+        if (!verified.user().isProvisional()) {
+            cookies.rememberBrowser(request, response, body.email());
+        }
     }
 
     /// Two tabs may refresh at once, and a response may be lost: neither ends the login. The

@@ -1,5 +1,7 @@
 package com.winemall.user.password;
 
+import org.bouncycastle.crypto.params.Argon2Parameters;
+import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import static com.winemall.user.password.PasswordConfiguration.HASH_BYTES;
 import static com.winemall.user.password.PasswordConfiguration.LANES;
 import static com.winemall.user.password.PasswordConfiguration.SALT_BYTES;
@@ -16,8 +18,8 @@ import org.springframework.security.crypto.keygen.KeyGenerators;
 import org.springframework.util.function.SingletonSupplier;
 
 /// Computes the same hashes as Spring Security's encoder with [Libsodium], in less than a third of
-/// the time. Spring Security's code is used where that library cannot be loaded.
-final class Argon2Encoder extends Argon2PasswordEncoder {
+/// the time. Bouncy Castle is used where that library cannot be loaded.
+final class Argon2Encoder extends Argon2PasswordEncoder implements SaltedEncoder {
 
     /// The hashes that this shop writes: one lane, 16 bytes of salt and 32 bytes of hash.
     private static final Pattern HASH =
@@ -37,16 +39,34 @@ final class Argon2Encoder extends Argon2PasswordEncoder {
 
     @Override
     protected String encodeNonNullPassword(String password) {
-        var sodium = library.obtain().orElse(null);
-        if (sodium == null) {
-            return super.encodeNonNullPassword(password);
-        }
-        var salt = KeyGenerators.secureRandom(SALT_BYTES).generateKey();
+        return encode(password, KeyGenerators.secureRandom(SALT_BYTES).generateKey());
+    }
+
+    @Override
+    public String encode(String password, byte[] salt) {
+        var bytes = Utf8.encode(password);
         var hash =
-                sodium.argon2id(
-                        Utf8.encode(password), salt, costs.memoryKilobytes(), costs.iterations());
+                library.obtain()
+                        .map(it ->
+                                it.argon2id(
+                                        bytes, salt, costs.memoryKilobytes(), costs.iterations()))
+                        .orElseGet(() -> hashInJava(bytes, salt));
         var base64 = Base64.getEncoder().withoutPadding();
         return format(costs, base64.encodeToString(salt), base64.encodeToString(hash));
+    }
+
+    private byte[] hashInJava(byte[] password, byte[] salt) {
+        var generator = new Argon2BytesGenerator();
+        generator.init(
+                new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
+                        .withSalt(salt)
+                        .withParallelism(LANES)
+                        .withMemoryAsKB(costs.memoryKilobytes())
+                        .withIterations(costs.iterations())
+                        .build());
+        var hash = new byte[HASH_BYTES];
+        generator.generateBytes(password, hash);
+        return hash;
     }
 
     /// libsodium's own comparison is not used, because it reports a lack of memory as a wrong

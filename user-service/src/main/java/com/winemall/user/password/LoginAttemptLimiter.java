@@ -100,6 +100,15 @@ public class LoginAttemptLimiter implements RetentionPolicyProvider {
         }
     }
 
+    /// Counts a password that is chosen for an unconfirmed address. Logging in with it would open
+    /// another account with that address and password, so it is a guess, too. It has its own count,
+    /// so that it does not lock the login.
+    ///
+    /// @throws RetryLaterException if the client has to wait
+    public void passwordChosen(String email, String client) {
+        failed(email, "new password " + client);
+    }
+
     /// Clears the failures after a right password. It runs in the transaction of the action that
     /// the password allows.
     ///

@@ -3,7 +3,6 @@ package com.winemall.user.password;
 import java.time.Duration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.util.unit.DataSize;
 
 @Configuration(proxyBeanMethods = false)
@@ -22,12 +21,13 @@ class PasswordConfiguration {
     /// Uses Argon2id, because bcrypt ignores everything after 72 bytes, which are only 24 Korean
     /// characters.
     @Bean
-    PasswordEncoder passwordEncoder(HashingCosts costs) {
+    SaltedEncoder passwordEncoder(HashingCosts costs) {
         return new Argon2Encoder(costs, Libsodium::load);
     }
 
     /// The cost of password hashing. A stored hash contains its own parameters, so a later version
-    /// can change the memory and the iterations.
+    /// can change the memory and the iterations, except for [PasswordHasher#hashForAddress], whose
+    /// results are compared for equality.
     ///
     /// @param memory the memory cost per hash
     /// @param iterations the number of passes over that memory

@@ -1,5 +1,8 @@
 package com.winemall.user.password;
 
+import java.util.function.UnaryOperator;
+import java.util.Objects;
+import java.util.Arrays;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.BackpressureException;
 import com.winemall.starter.web.ProblemException;
@@ -15,7 +18,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.springframework.security.crypto.keygen.KeyGenerators;
-import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.stereotype.Component;
 
 /// Hashes and compares passwords, a few at a time. A hash takes tens of milliseconds of a processor
@@ -29,7 +31,7 @@ public class PasswordHasher implements AutoCloseable {
     /// The salt that marks a hash made by [#none]. It is as long as a real salt.
     private static final String SALT_OF_NONE = "without+any+passwordAA";
 
-    private final PasswordEncoder encoder;
+    private final SaltedEncoder encoder;
     private final Semaphore permits;
     private final long waitMaxMillis;
     private final ExecutorService threads;
@@ -37,7 +39,7 @@ public class PasswordHasher implements AutoCloseable {
     private final HashingCosts costs;
     private final ServiceSecret secret;
 
-    PasswordHasher(PasswordEncoder encoder, HashingCosts costs, ServiceSecret secret) {
+    PasswordHasher(SaltedEncoder encoder, HashingCosts costs, ServiceSecret secret) {
         this.encoder = encoder;
         this.permits = new Semaphore(costs.atOnceMax(), true);
         this.waitMaxMillis = costs.waitMax().toMillis();
@@ -56,13 +58,34 @@ public class PasswordHasher implements AutoCloseable {
     /// @throws PasswordTooCommonException if the password is easy to guess
     /// @throws ProblemException `SERVICE_UNAVAILABLE` if no permit is free in time
     public String hash(Secret password) {
+        return hashNew(password, text -> Objects.requireNonNull(encoder.encode(text)));
+    }
+
+    /// Like [#hash], but the salt is derived from the address. Any number of unconfirmed accounts
+    /// can have one address, and one hash then finds the account that a password belongs to.
+    public String hashForAddress(Secret password, String emailKey) {
+        return hashNew(password, text -> encoder.encode(text, saltOf(emailKey)));
+    }
+
+    /// Returns what [#hashForAddress] would have stored for a password that is entered at a login.
+    public String hashForLookup(Secret password, String emailKey) {
+        return limited(() -> encoder.encode(composed(password), saltOf(emailKey)));
+    }
+
+    private String hashNew(Secret password, UnaryOperator<String> encode) {
         var text = composed(password);
         Optional<String> hash =
                 limited(() ->
                         CommonPasswords.contains(text)
                                 ? Optional.empty()
-                                : Optional.of(encoder.encode(text)));
+                                : Optional.of(encode.apply(text)));
         return hash.orElseThrow(PasswordTooCommonException::new);
+    }
+
+    private byte[] saltOf(String emailKey) {
+        return Arrays.copyOf(
+                secret.hmac(ServiceSecret.Purpose.PASSWORD_SALTS, emailKey),
+                PasswordConfiguration.SALT_BYTES);
     }
 
     /// @throws ProblemException `SERVICE_UNAVAILABLE` if no permit is free in time

@@ -66,6 +66,7 @@ public class ServiceSecret {
     public enum Purpose {
         SIGNING_KEYS("AES"),
         PASSWORD_FINGERPRINTS("HmacSHA256"),
+        PASSWORD_SALTS("HmacSHA256"),
         REFRESH_TOKENS("HmacSHA256"),
         KNOWN_BROWSERS("HmacSHA256"),
         IDENTITIES("HmacSHA256"),

@@ -17,8 +17,14 @@ class AccountReplacedListener {
 
     @EventListener
     void moveInvitation(AccountReplaced replaced) {
-        jdbc.sql("update staff_invitation set customer_id = ? where customer_id = ?")
-                .params(replaced.successor().value(), replaced.former().value())
+        jdbc.sql(
+                        """
+                        update staff_invitation set customer_id = :successor
+                        where customer_id = :former
+                          and not exists (select from staff_invitation where customer_id = :successor)
+                        """)
+                .param("successor", replaced.successor().value())
+                .param("former", replaced.former().value())
                 .update();
     }
 }

@@ -355,7 +355,9 @@ class ProfileIT {
                             assertThat(event)
                                     .usingRecursiveComparison()
                                     .ignoringFields("contact")
-                                    .isEqualTo(new CustomerDeleted(idOf(user), 2, clock.instant()));
+                                    .isEqualTo(
+                                            new CustomerDeleted(
+                                                    idOf(user), 2, clock.instant(), null, true));
                             assertThat(event.contact().email()).isEqualTo(user.email());
                         });
         assertThat(rowsOf(user)).isZero();

@@ -17,7 +17,6 @@ import com.winemall.user.Api;
 import com.winemall.user.AtOnce;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
-import com.winemall.user.WatchedEncoder;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.NewUser;
 import com.winemall.user.domain.RegisterUsersHandler;
@@ -40,7 +39,6 @@ class SignUpIT {
 
     private final Api api;
     private final JdbcClient jdbc;
-    private final WatchedEncoder encoder;
     private final TestClock clock;
     private final RegisterUsersHandler registerUsers;
     private final TransactionOperations transaction;
@@ -49,13 +47,11 @@ class SignUpIT {
     SignUpIT(
             Api api,
             JdbcClient jdbc,
-            WatchedEncoder encoder,
             TestClock clock,
             RegisterUsersHandler registerUsers,
             TransactionOperations transaction) {
         this.api = api;
         this.jdbc = jdbc;
-        this.encoder = encoder;
         this.clock = clock;
         this.registerUsers = registerUsers;
         this.transaction = transaction;
@@ -141,24 +137,19 @@ class SignUpIT {
     }
 
     @Test
-    void an_address_with_an_account_is_rejected_in_any_case_before_hashing() {
+    void the_address_and_password_of_an_account_are_rejected_in_any_case() {
         var email = anAddress();
         api.post("/api/users", signUpOf(email));
 
-        int hashes =
-                encoder.hashesOf(() -> {
-                    var upper = api.post("/api/users", signUpOf(email.toUpperCase(Locale.ROOT)));
-                    var lower = api.post("/api/users", signUpOf(email.toLowerCase(Locale.ROOT)));
+        var upper = api.post("/api/users", signUpOf(email.toUpperCase(Locale.ROOT)));
+        var lower = api.post("/api/users", signUpOf(email.toLowerCase(Locale.ROOT)));
 
-                    assertThat(upper.outcome()).isEqualTo("409 EMAIL_TAKEN");
-                    assertThat(lower.outcome()).isEqualTo("409 EMAIL_TAKEN");
-                });
-
-        assertThat(hashes).isZero();
+        assertThat(upper.outcome()).isEqualTo("409 EMAIL_TAKEN");
+        assertThat(lower.outcome()).isEqualTo("409 EMAIL_TAKEN");
     }
 
     @Test
-    void concurrent_sign_ups_with_one_address_create_one_account() {
+    void concurrent_sign_ups_with_one_address_and_password_create_one_account() {
         var email = anAddress();
 
         var responses =

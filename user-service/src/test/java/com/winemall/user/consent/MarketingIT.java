@@ -114,7 +114,8 @@ class MarketingIT {
     }
 
     private void confirm(String id) {
-        api.post("/api/users/confirmations", Map.of("token", events.tokens(id).getLast()));
+        var login = api.login(email, Api.PASSWORD).text("accessToken");
+        api.confirm(events.tokens(id).getLast(), Api.bearer(login));
     }
 
     private MarketingDecision decision(String id) {

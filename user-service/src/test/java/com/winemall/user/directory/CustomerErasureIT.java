@@ -64,11 +64,11 @@ class CustomerErasureIT {
     }
 
     @Test
-    void a_customer_who_deletes_their_own_account_gets_no_confirmation() {
+    void a_customer_who_deletes_their_own_account_gets_a_confirmation() {
         api.deleteAccount(customer);
 
         var deletion = (CustomerDeleted) events.about(customer.id()).getLast();
-        assertThat(deletion.sendConfirmation()).isNull();
+        assertThat(deletion.sendConfirmation()).isTrue();
     }
 
     @Test

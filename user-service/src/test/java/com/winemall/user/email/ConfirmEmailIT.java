@@ -1,7 +1,6 @@
 package com.winemall.user.email;
 
 import static com.winemall.user.Api.PASSWORD;
-import static com.winemall.user.Api.signUpOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -60,8 +59,8 @@ class ConfirmEmailIT {
         assertThat(isConfirmed(user)).isFalse();
         var token = events.tokens(user.id()).getFirst();
 
-        assertThat(confirm(token).status()).isEqualTo(204);
-        assertThat(confirm(token).status()).isEqualTo(204);
+        assertThat(confirm(user, token).status()).isEqualTo(204);
+        assertThat(confirm(user, token).status()).isEqualTo(204);
 
         assertThat(isConfirmed(user)).isTrue();
         assertThat(events.requests(user.id()))
@@ -103,7 +102,7 @@ class ConfirmEmailIT {
         List<JWTClaimsSet> tokens = new ArrayList<>();
 
         for (var user : List.of(one, tagged, api.aUser())) {
-            confirm(events.tokens(user.id()).getFirst());
+            confirm(user, events.tokens(user.id()).getFirst());
             tokens.add(
                     SignedJWT.parse(api.login(user.email(), Api.PASSWORD).text("accessToken"))
                             .getJWTClaimsSet());
@@ -123,7 +122,7 @@ class ConfirmEmailIT {
             @Autowired ConfirmEmailHandler confirming,
             @Autowired TransactionOperations transaction) {
         var owner = api.aUser();
-        confirm(events.tokens(owner.id()).getFirst());
+        confirm(owner, events.tokens(owner.id()).getFirst());
         var tagged = api.aUser(owner.email().replace("@", "+2@"));
 
         transaction.executeWithoutResult(status -> {
@@ -152,12 +151,12 @@ class ConfirmEmailIT {
     void who_deletes_the_account_and_signs_up_again_does_not_count_in_what_is_open()
             throws ParseException {
         var before = api.aUser();
-        confirm(events.tokens(before.id()).getFirst());
+        confirm(before, events.tokens(before.id()).getFirst());
         assertThat(countsFrom(before.email())).isNull();
         assertThat(api.deleteAccount(before).status()).isEqualTo(204);
 
         var again = api.aUser(before.email().replace("@", "+again@"));
-        confirm(events.tokens(again.id()).getFirst());
+        confirm(again, events.tokens(again.id()).getFirst());
 
         assertThat(countsFrom(again.email())).isAfter(clock.instant());
     }
@@ -173,11 +172,12 @@ class ConfirmEmailIT {
         var user = api.aUser();
         var token = events.tokens(user.id()).getFirst();
 
-        assertThat(confirm("never-issued").outcome()).isEqualTo("400 INVALID_LINK");
+        assertThat(confirm(user, "never-issued").outcome()).isEqualTo("400 INVALID_LINK");
         assertThat(api.post("/api/users/confirmations", "{}").outcome())
                 .isEqualTo("400 INVALID_REQUEST");
         clock.advance(Duration.ofDays(1));
-        assertThat(confirm(token).outcome()).isEqualTo("400 INVALID_LINK");
+        assertThat(api.post("/api/users/confirmations", Map.of("token", token)).outcome())
+                .isEqualTo("400 INVALID_LINK");
         assertThat(api.login(user.email(), PASSWORD).status()).isEqualTo(200);
     }
 
@@ -192,7 +192,7 @@ class ConfirmEmailIT {
         var request = (EmailConfirmationRequested) events.requests(user.id()).getLast();
         assertThat(request.email()).isEqualTo(email);
         assertThat(request.previousEmail()).isEqualTo(user.email());
-        assertThat(confirm(events.tokens(user.id()).getLast()).status()).isEqualTo(204);
+        assertThat(confirm(user, events.tokens(user.id()).getLast()).status()).isEqualTo(204);
         assertThat(api.get("/api/users/me", user.bearer()).text("email")).isEqualTo(email);
         assertThat(api.login(email, PASSWORD).status()).isEqualTo(200);
         assertThat(api.login(user.email(), PASSWORD).outcome()).isEqualTo("401 BAD_CREDENTIALS");
@@ -209,14 +209,11 @@ class ConfirmEmailIT {
     }
 
     @Test
-    void a_new_address_needs_the_password_and_must_be_free() {
+    void a_new_address_needs_the_password_and_must_be_valid() {
         var user = api.aUser();
-        var other = api.aUser();
 
         assertThat(changeEmail(user, Api.anAddress(), "wrong").outcome())
                 .isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(changeEmail(user, other.email(), PASSWORD).outcome())
-                .isEqualTo("409 EMAIL_TAKEN");
         assertThat(changeEmail(user, "anna", PASSWORD).outcome()).isEqualTo("400 INVALID_REQUEST");
         assertThat(events.requests(user.id())).hasSize(1);
     }
@@ -226,9 +223,9 @@ class ConfirmEmailIT {
         var user = api.aUser();
         var email = Api.anAddress();
         changeEmail(user, email, PASSWORD);
-        api.post("/api/users", signUpOf(email));
+        api.confirmed(api.aUser(email));
 
-        assertThat(confirm(events.tokens(user.id()).getLast()).outcome())
+        assertThat(confirm(user, events.tokens(user.id()).getLast()).outcome())
                 .isEqualTo("409 EMAIL_TAKEN");
     }
 
@@ -241,7 +238,7 @@ class ConfirmEmailIT {
                 Map.of("password", "a new password", "currentPassword", PASSWORD),
                 user.bearer());
 
-        assertThat(confirm(events.tokens(user.id()).getLast()).outcome())
+        assertThat(confirm(user, events.tokens(user.id()).getLast()).outcome())
                 .isEqualTo("400 INVALID_LINK");
     }
 
@@ -251,8 +248,8 @@ class ConfirmEmailIT {
         var first = api.aUser("Kim+1." + id + "@example.test");
         var second = api.aUser("kim+2." + id + "@example.test");
 
-        assertThat(confirm(events.tokens(first.id()).getFirst()).status()).isEqualTo(204);
-        assertThat(confirm(events.tokens(second.id()).getFirst()).outcome())
+        assertThat(confirm(first, events.tokens(first.id()).getFirst()).status()).isEqualTo(204);
+        assertThat(confirm(second, events.tokens(second.id()).getFirst()).outcome())
                 .isEqualTo("409 EMAIL_TAKEN");
 
         assertThat(isConfirmed(second)).isFalse();
@@ -275,7 +272,7 @@ class ConfirmEmailIT {
 
         assertThat(sendAgain(user).status()).isEqualTo(202);
         assertThat(events.tokens(user.id())).hasSize(2).doesNotHaveDuplicates();
-        assertThat(confirm(events.tokens(user.id()).getLast()).status()).isEqualTo(204);
+        assertThat(confirm(user, events.tokens(user.id()).getLast()).status()).isEqualTo(204);
         assertThat(sendAgain(user).status()).isEqualTo(202);
 
         assertThat(events.tokens(user.id())).hasSize(2);
@@ -298,7 +295,7 @@ class ConfirmEmailIT {
     void a_refreshed_token_says_that_the_address_is_confirmed() throws ParseException {
         var user = api.aUser();
         assertThat(emailVerified(user.accessToken())).isEqualTo(false);
-        confirm(events.tokens(user.id()).getFirst());
+        confirm(user, events.tokens(user.id()).getFirst());
 
         var refreshed = api.refresh(user.refreshToken()).text("accessToken");
 
@@ -310,7 +307,7 @@ class ConfirmEmailIT {
         var user = api.aUser();
         assertThat(events.accountState(user.id()).unconfirmed()).isTrue();
 
-        confirm(events.tokens(user.id()).getLast());
+        confirm(user, events.tokens(user.id()).getLast());
 
         assertThat(events.accountState(user.id()).unconfirmed()).isFalse();
     }
@@ -323,8 +320,8 @@ class ConfirmEmailIT {
         return api.post("/api/users/me/confirmations", "", user.bearer());
     }
 
-    private Api.Response confirm(String token) {
-        return api.post("/api/users/confirmations", Map.of("token", token));
+    private Api.Response confirm(Api.Account user, String token) {
+        return api.confirm(token, user.bearer());
     }
 
     private Api.Response changeEmail(Api.Account user, String email, String password) {

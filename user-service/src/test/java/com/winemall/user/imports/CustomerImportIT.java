@@ -71,9 +71,6 @@ class CustomerImportIT {
     @Test
     void only_the_link_claims_the_account_which_keeps_its_id_and_its_groups() {
         importMina("");
-        var signUp = api.post("/api/users", Api.signUpOf(email));
-        assertThat(signUp.outcome()).isEqualTo("409 EMAIL_TAKEN");
-        assertThat(signUp.text("unclaimed")).isEqualTo("true");
         assertThat(api.login(email, PASSWORD).status()).isEqualTo(401);
 
         api.post(CLAIMS, Map.of("customerId", id()));
@@ -175,7 +172,7 @@ class CustomerImportIT {
     void an_existing_account_keeps_its_name_and_is_completed_once_its_address_is_confirmed() {
         var user = api.aUser(email);
         assertThat(importMina("").body()).contains("NOT_CONFIRMED", "\"updated\":0");
-        api.post("/api/users/confirmations", Map.of("token", events.tokens(user.id()).getLast()));
+        api.confirm(events.tokens(user.id()).getLast(), user.bearer());
 
         assertThat(importMina("").text("updated")).isEqualTo("1");
 
@@ -273,7 +270,7 @@ class CustomerImportIT {
     @Test
     void an_opt_out_in_a_file_ends_a_consent_from_the_shop_unless_that_is_later() {
         var user = api.aUser(email);
-        api.post("/api/users/confirmations", Map.of("token", events.tokens(id()).getLast()));
+        api.confirm(events.tokens(id()).getLast(), user.bearer());
         var agreedAt =
                 api.put("/api/users/me/marketing", Map.of("agreed", true), user.bearer())
                         .text("marketingConsentAt");
@@ -294,7 +291,7 @@ class CustomerImportIT {
         var file = "Email,Status\n" + email + ",unsubscribed";
 
         assertThat(api.importCustomers("", file).body()).contains("NOT_CONFIRMED", "\"updated\":1");
-        api.post("/api/users/confirmations", Map.of("token", events.tokens(id()).getLast()));
+        api.confirm(events.tokens(id()).getLast(), user.bearer());
         assertThat(consents()).isFalse();
 
         api.put("/api/users/me/marketing", Map.of("agreed", true), user.bearer());

@@ -136,7 +136,7 @@ class LoginIT {
     }
 
     @Test
-    void an_unknown_address_and_a_wrong_password_get_the_same_response_and_cost_one_hash() {
+    void an_unknown_address_and_a_wrong_password_get_the_same_response_and_cost_two_hashes() {
         var user = api.aUser();
         var unknown = anAddress();
 
@@ -151,7 +151,7 @@ class LoginIT {
                     assertThat(response.outcome()).isEqualTo("401 BAD_CREDENTIALS");
                 });
 
-        assertThat(hashesForUnknown).isEqualTo(hashesForUser).isEqualTo(1);
+        assertThat(hashesForUnknown).isEqualTo(hashesForUser).isEqualTo(2);
         assertThat(api.login(unknown, "wrong password").body())
                 .isEqualTo(api.login(user.email(), "wrong password").body());
     }
@@ -213,7 +213,7 @@ class LoginIT {
 
     @Test
     void the_right_password_resets_the_count() {
-        var user = api.aUser();
+        var user = api.confirmed(api.aUser());
 
         for (int round = 0; round < 3; round++) {
             for (int i = 0; i < ATTEMPTS - 1; i++) {

@@ -84,7 +84,8 @@ class ProviderLoginIT {
         var id = api.profileOf(email).required("id").asString();
         var stranger = new Browser(api);
         arrive(stranger, "naver");
-        assertThat(stranger.signUp(email).text("unclaimed")).isEqualTo("true");
+        assertThat(stranger.signUp(email).outcome()).isEqualTo("204");
+        assertThat(stranger.me().body()).contains("\"emailConfirmed\":false").doesNotContain(id);
 
         assertThat(arrive(browser, "kakao").text("outcome")).isEqualTo("UNKNOWN");
         assertThat(browser.signUp(email).outcome()).isEqualTo("204");
@@ -95,13 +96,27 @@ class ProviderLoginIT {
     }
 
     @Test
+    void an_address_that_the_provider_has_confirmed_is_taken_from_a_stranger() {
+        var stranger = api.aUser(email);
+        arrive(browser, "kakao");
+
+        assertThat(browser.signUp(email).outcome()).isEqualTo("204");
+
+        assertThat(browser.me().body())
+                .contains("\"emailConfirmed\":true")
+                .doesNotContain(stranger.id());
+        assertThat(api.login(email, PASSWORD).outcome()).isEqualTo("401 BAD_CREDENTIALS");
+        assertThat(api.isRevoked(stranger.accessToken())).isTrue();
+    }
+
+    @Test
     void naver_gives_no_address_and_a_mistyped_one_can_be_corrected() {
         assertThat(arrive(browser, "naver").body()).isEqualTo("{\"outcome\":\"UNKNOWN\"}");
         browser.signUp(anAddress());
         assertThat(browser.me().text("emailConfirmed")).isEqualTo("false");
 
         assertThat(changeAddress(email, browser.bearer())).isEqualTo("202");
-        api.post("/api/users/confirmations", Map.of("token", lastLink(browser.me().text("id"))));
+        api.confirm(lastLink(browser.me().text("id")), browser.bearer());
 
         assertThat(browser.me().text("email")).isEqualTo(email);
         assertThat(changeAddress(anAddress(), browser.bearer())).isEqualTo("400 INVALID_REQUEST");
@@ -143,7 +158,7 @@ class ProviderLoginIT {
 
     @Test
     void accounts_with_one_address_become_one_only_with_the_password() {
-        var user = api.aUser(email);
+        var user = api.confirmed(api.aUser(email));
 
         assertThat(arrive(browser, "kakao").text("outcome")).isEqualTo("ADDRESS_KNOWN");
         assertThat(browser.signUp(email).outcome()).isEqualTo("409 EMAIL_TAKEN");

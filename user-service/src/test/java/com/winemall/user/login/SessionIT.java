@@ -28,7 +28,7 @@ class SessionIT {
 
     @Test
     void a_login_sets_cookies_and_returns_no_token() {
-        var response = login(api.aUser());
+        var response = login(api.confirmed(api.aUser()));
 
         assertThat(response.status()).isEqualTo(204);
         assertThat(response.body()).isEmpty();
@@ -84,8 +84,8 @@ class SessionIT {
 
     @Test
     void a_browser_that_has_logged_in_before_does_not_wait_for_others_in_its_network() {
-        var user = api.aUser();
-        var other = api.aUser();
+        var user = api.confirmed(api.aUser());
+        var other = api.confirmed(api.aUser());
         var known = "browser=" + value(login(user), "browser");
         var strange = "browser=" + value(login(other), "browser");
         for (int i = 0; i < 5; i++) {
@@ -96,6 +96,11 @@ class SessionIT {
         assertThat(login(user, "Cookie", strange).outcome()).isEqualTo("429 LOGIN_LOCKED");
         assertThat(login(user, "Cookie", known + "x").outcome()).isEqualTo("429 LOGIN_LOCKED");
         assertThat(login(user, "Cookie", known).status()).isEqualTo(204);
+    }
+
+    @Test
+    void an_unconfirmed_account_does_not_make_the_browser_known_for_its_address() {
+        assertThat(cookies(login(api.aUser()))).containsOnlyKeys("access", "refresh", "session");
     }
 
     @Test

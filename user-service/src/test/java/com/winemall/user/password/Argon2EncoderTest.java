@@ -37,6 +37,13 @@ class Argon2EncoderTest {
                 .isNotEqualTo(withLibrary.encode(password));
     }
 
+    @Test
+    void libsodium_and_java_compute_the_same_hash_for_a_given_salt() {
+        var salt = new byte[PasswordConfiguration.SALT_BYTES];
+
+        assertThat(inJava.encode(PASSWORD, salt)).isEqualTo(withLibrary.encode(PASSWORD, salt));
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void a_stored_hash_is_compared_with_its_own_costs(int lanes) {

@@ -75,6 +75,18 @@ class PasswordHasherTest {
     }
 
     @Test
+    void a_hash_for_an_address_is_found_with_that_address_and_password_only() {
+        var password = new Secret("correct horse battery");
+        var hash = passwords.hashForAddress(password, "anna@example.test");
+
+        assertThat(passwords.matches(password, hash)).isTrue();
+        assertThat(hash)
+                .isEqualTo(passwords.hashForLookup(password, "anna@example.test"))
+                .isNotEqualTo(passwords.hashForLookup(password, "bora@example.test"))
+                .isNotEqualTo(passwords.hashForLookup(new Secret("other"), "anna@example.test"));
+    }
+
+    @Test
     void every_character_of_a_long_password_counts() {
         var beginning = "포도주를주세요정말로" + "포".repeat(117);
         var hash = passwords.hash(new Secret(beginning + "도"));

@@ -32,6 +32,8 @@ public sealed interface LinkRequest extends Message {
     /// @param email the address to which the link is sent
     /// @param previousEmail the old address, which is notified that it will be replaced
     /// @param token the encrypted token for the link `/confirm?token=`
+    /// @param taken true if the address belongs to another account, whose owner gets a notice
+    ///   instead of the link; otherwise absent
     record EmailConfirmationRequested(
             CustomerId customerId,
             long version,
@@ -39,10 +41,22 @@ public sealed interface LinkRequest extends Message {
             @Nullable String previousEmail,
             String locale,
             String token,
-            Instant at)
+            Instant at,
+            @Nullable Boolean taken)
             implements LinkRequest {
-
         public static final Duration LIFETIME = Duration.ofDays(1);
+
+        /// Creates a request for an address that belongs to no other account.
+        public EmailConfirmationRequested(
+                CustomerId customerId,
+                long version,
+                String email,
+                @Nullable String previousEmail,
+                String locale,
+                String token,
+                Instant at) {
+            this(customerId, version, email, previousEmail, locale, token, at, null);
+        }
     }
 
     /// A user requested a link that sets a password.
@@ -110,6 +124,12 @@ public sealed interface LinkRequest extends Message {
 
         public static final Duration LIFETIME = Duration.ofDays(7);
     }
+
+    /// A user's password was changed or reset. The email links to the page that resets the
+    /// password, and needs no token.
+    record PasswordChanged(
+            CustomerId customerId, long version, String email, String locale, Instant at)
+            implements LinkRequest {}
 
     /// A passkey was added to a user's account. The email links to the page that resets the
     /// password, and needs no token.

@@ -58,8 +58,8 @@ public sealed interface UserEvent extends Message {
     ///
     /// @param contact the contact details, which may be kept only while the shop owes the customer
     ///   money or wine; absent if a repair republishes the event after the account is gone
-    /// @param sendConfirmation true if an administrator erased the account at the customer's
-    ///   request, which must be confirmed by an email to the contact; otherwise absent
+    /// @param sendConfirmation true if the account was deleted by the customer or at their request,
+    ///   which must be confirmed by an email to the contact; otherwise absent
     record CustomerDeleted(
             CustomerId customerId,
             long version,

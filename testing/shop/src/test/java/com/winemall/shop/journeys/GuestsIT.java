@@ -231,6 +231,30 @@ class GuestsIT extends Journey {
     }
 
     @Test
+    void a_stranger_who_signs_up_with_a_guests_address_cannot_take_the_order() {
+        var order = guest(email).order(wine, 1, DELIVERY).pay();
+        var stranger = signUp("the password of a stranger").login();
+        var link = Map.of("token", shop.awaitToken(email, "/confirm"));
+
+        network.post("/api/users/confirmations", null, link).expect(403);
+        order.customer().login().post("/api/users/confirmations", link).expect(403);
+
+        var token = network.login(email, stranger.password());
+        network.post("/api/guest-orders/" + order.id() + "/claim", token, Map.of()).expect(403);
+    }
+
+    @Test
+    void an_owner_who_signs_up_again_is_notified_and_claims_the_order_of_that_account() {
+        var owner = shop.signUpWithLink(email);
+        var order = signUp("a long secret of hers").order(wine, 1, DELIVERY).pay();
+
+        owner.awaitEmails("ACCOUNT_EXISTS");
+        owner.login().post("/api/guest-orders/" + order.id() + "/claim", Map.of()).expect(200);
+
+        owner.login().get(order.path()).expect(200);
+    }
+
+    @Test
     void other_spellings_of_an_address_use_up_none_of_its_owners_emails() {
         var soldOut = merchant.addWine(0);
         for (int dot = 1; dot <= 12; dot++) {
@@ -393,6 +417,12 @@ class GuestsIT extends Journey {
                                 guest.tryToOrder(
                                         wine, 1, Map.of("whenOutOfStock", "BACKORDER"), name)))
                 .allMatch(response -> response.hasCode("EMAIL_NOT_CONFIRMED"));
+    }
+
+    private Shopper signUp(String password) {
+        var account = Map.of("email", email, "password", password, "name", "Roe", "locale", "en");
+        network.post("/api/users", null, account).expect(201);
+        return shop.shopper(email, password);
     }
 
     private Shopper guest(String address) {

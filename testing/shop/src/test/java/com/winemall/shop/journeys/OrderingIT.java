@@ -28,7 +28,7 @@ class OrderingIT extends Journey {
 
         shop.gateway().post("/api/users", null, account).expect(201);
         shop.awaitEmails(email, "EMAIL_CONFIRMATION");
-        shop.confirmAddress(email);
+        shop.confirmAddress(email, password);
         var jane = shop.shopper(email, password);
         jane.buy(wine, 2);
 

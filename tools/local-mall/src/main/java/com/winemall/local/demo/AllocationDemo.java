@@ -107,7 +107,9 @@ public final class AllocationDemo extends Demo {
                         .results()
                         .findFirst()
                         .orElseThrow();
-        mall.post("/api/users/confirmations", null, Map.of("token", link.group(1))).expect(204);
+        var unconfirmed = mall.login(user.email(), PASSWORD);
+        mall.post("/api/users/confirmations", unconfirmed, Map.of("token", link.group(1)))
+                .expect(204);
         return new Customer(
                 user.id(), user.email(), user.name(), mall.login(user.email(), PASSWORD));
     }

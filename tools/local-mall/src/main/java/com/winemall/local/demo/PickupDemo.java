@@ -77,7 +77,8 @@ public final class PickupDemo extends Demo {
         var user = Map.of("email", address, "password", PASSWORD, "name", NAME, "locale", "en");
         mall.post("/api/users", null, user).expect(201);
         var token = inEmail("confirmation email", address, CONFIRMATION);
-        mall.post("/api/users/confirmations", null, Map.of("token", token)).expect(204);
+        var unconfirmed = mall.login(address, PASSWORD);
+        mall.post("/api/users/confirmations", unconfirmed, Map.of("token", token)).expect(204);
         var customer = mall.login(address, PASSWORD);
         var profile = get("/api/users/me", customer);
         printAndCheck(

@@ -1,0 +1,82 @@
+package com.winemall.user.email;
+
+import com.winemall.tokens.Role;
+import com.winemall.user.domain.AccountReplaced;
+import com.winemall.user.domain.EmailAddress;
+import com.winemall.user.domain.NewUser;
+import com.winemall.user.domain.RegisterUsersHandler;
+import com.winemall.user.domain.User;
+import com.winemall.user.domain.UserEventPublisher;
+import com.winemall.user.domain.UserRepository;
+import com.winemall.user.password.PasswordHasher;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Turns [provisional][User#isProvisional] accounts into guests when the owner of their address has
+/// proved the mailbox. The owner can claim their orders, and inherits no credential, age
+/// verification, consent or block from a stranger (account pre-hijacking).
+@Component
+@Transactional(propagation = Propagation.MANDATORY)
+class ReplaceAccountHandler {
+
+    private final UserRepository users;
+    private final RegisterUsersHandler registerUsers;
+    private final PasswordChangeService passwordChanges;
+    private final PasswordHasher passwords;
+    private final UserEventPublisher events;
+    private final ApplicationEventPublisher listeners;
+
+    ReplaceAccountHandler(
+            UserRepository users,
+            RegisterUsersHandler registerUsers,
+            PasswordChangeService passwordChanges,
+            PasswordHasher passwords,
+            UserEventPublisher events,
+            ApplicationEventPublisher listeners) {
+        this.users = users;
+        this.registerUsers = registerUsers;
+        this.passwordChanges = passwordChanges;
+        this.passwords = passwords;
+        this.events = events;
+        this.listeners = listeners;
+    }
+
+    /// Replaces all other provisional accounts with this address.
+    void replaceOthers(EmailAddress email, User successor) {
+        for (var other :
+                users.findLockedByEmailKeyOrSharedEmailKeyOrderById(email.key(), email.key())) {
+            if (other.isProvisional() && !other.id().equals(successor.id())) {
+                makeGuest(other);
+                listeners.publishEvent(new AccountReplaced(other.id(), successor.id()));
+            }
+        }
+    }
+
+    /// Replaces a locked account with a new one, which has the same name and language.
+    User replaceWithNew(User provisional, String passwordHash) {
+        var newUser =
+                new NewUser(
+                        new EmailAddress(provisional.email()),
+                        provisional.name(),
+                        passwordHash,
+                        provisional.locale(),
+                        Role.CUSTOMER,
+                        false);
+        makeGuest(provisional);
+        var successor =
+                registerUsers.handle(
+                        Boolean.TRUE.equals(provisional.profile().localeIsDefault())
+                                ? newUser.withLocaleAsDefault()
+                                : newUser);
+        listeners.publishEvent(new AccountReplaced(provisional.id(), successor.id()));
+        return successor;
+    }
+
+    private void makeGuest(User provisional) {
+        passwordChanges.revokeAccess(provisional);
+        provisional.becomeGuest(passwords.none());
+        events.publishChange(users.saveAndFlush(provisional));
+    }
+}
