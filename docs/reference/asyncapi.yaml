@@ -5441,6 +5441,11 @@ components:
             allOf:
               - $ref: "#/components/schemas/SaleId"
             description: The offer that the sale is an item of; absent if that is `saleId`.
+          swap:
+            title: EarmarkSwap
+            allOf:
+              - $ref: "#/components/schemas/EarmarkSwap"
+            description: Absent unless the sale has just exchanged its wine with another item.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5464,6 +5469,19 @@ components:
             version: 1
             productId: "0199a0b0-0000-7000-8000-000000000003"
             quantity: 500
+        - name: swap
+          payload:
+            commandId: "0199a0b0-0000-7000-8000-000000000005/earmark/1"
+            saleId: "01950000-0000-7000-8000-0000000000e2"
+            version: 1
+            productId: "0199a0b0-0000-7000-8000-000000000003"
+            quantity: 500
+            offerId: "0199a0b0-0000-7000-8000-000000000005"
+            swap:
+              firstItemId: "0199a0b0-0000-7000-8000-000000000005"
+              version: 2
+              productId: "0199a0b0-0000-7000-8000-000000000003"
+              otherItemId: "01950000-0000-7000-8000-0000000000e2"
     AllotStock:
       name: AllotStock
       description: "Reserve all units of a sale, or none, beginning with those earmarked for it. If it has an allotment with fewer units, that one grows."
@@ -5661,6 +5679,11 @@ components:
             type: integer
             format: int32
             description: "The written-off units, as in `ReduceAllotment`, which this command may overtake; absent if there are none."
+          swap:
+            title: EarmarkSwap
+            allOf:
+              - $ref: "#/components/schemas/EarmarkSwap"
+            description: Absent unless the sale has just handed its wine to the offer's first item.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5683,6 +5706,15 @@ components:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             writtenOff: 2
+        - name: swap
+          payload:
+            commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
+            saleId: "01950000-0000-7000-8000-0000000000e2"
+            swap:
+              firstItemId: "0199a0b0-0000-7000-8000-000000000005"
+              version: 2
+              productId: "0199a0b0-0000-7000-8000-000000000003"
+              otherItemId: "01950000-0000-7000-8000-0000000000e2"
     ExtendHold:
       name: ExtendHold
       description: "Extend an order's stock hold, unless there are backorders for one of its products."
@@ -8138,6 +8170,32 @@ components:
           type: boolean
           description: "Whether the wine is neither reduced, nor discounted automatically or in a mixed case."
       description: An order line as a promo code sees it.
+    EarmarkSwap:
+      title: EarmarkSwap
+      type: object
+      required:
+        - firstItemId
+        - version
+        - productId
+        - otherItemId
+      properties:
+        firstItemId:
+          title: SaleId
+          allOf:
+            - $ref: "#/components/schemas/SaleId"
+          description: The item that has the ID of the offer.
+        version:
+          type: integer
+          format: int32
+          description: The version of the first item's new plan.
+        productId:
+          title: ProductId
+          allOf:
+            - $ref: "#/components/schemas/ProductId"
+          description: The wine that moves from the first item to the other.
+        otherItemId:
+          $ref: "#/components/schemas/SaleId"
+      description: "The first item of a planned offer has exchanged its wine with another item, so their earmarks change places. The commands of both items carry the swap, and the first to arrive applies it."
     EnteredItem:
       title: EnteredItem
       type: object

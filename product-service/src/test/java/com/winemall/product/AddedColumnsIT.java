@@ -98,7 +98,10 @@ class AddedColumnsIT {
 
         assertThat(reply(new AllotStock(new CommandId(sale + "/allot"), sale, wine, 1, null, null)))
                 .isInstanceOf(StockAllotted.class);
-        assertThat(reply(new ReturnAllotment(new CommandId(sale + "/return"), sale, null, null)))
+        assertThat(
+                        reply(
+                                new ReturnAllotment(
+                                        new CommandId(sale + "/return"), sale, null, null, null)))
                 .isInstanceOf(AllotmentReturned.class);
     }
 

@@ -189,7 +189,8 @@ class AllotmentIT {
                                 TestClock.now().plusSeconds(600),
                                 units(wine, 1))));
         var command =
-                new ReturnAllotment(returnAllotment(sale).commandId(), sale, targetRelease, null);
+                new ReturnAllotment(
+                        returnAllotment(sale).commandId(), sale, targetRelease, null, null);
 
         var first = handler.handle(List.of(command)).getFirst().message();
         var repeated = handler.handle(List.of(command)).getFirst().message();
@@ -210,7 +211,11 @@ class AllotmentIT {
                 List.of(
                         returnAllotment(targetRelease),
                         new ReturnAllotment(
-                                returnAllotment(sale).commandId(), sale, targetRelease, null)));
+                                returnAllotment(sale).commandId(),
+                                sale,
+                                targetRelease,
+                                null,
+                                null)));
 
         assertThat(stock(wine)).isEqualTo(new Stock(10, 0, 0, 10));
     }

@@ -55,6 +55,7 @@ import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.product.AllotmentCommand.PromiseAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
+import com.winemall.contracts.product.EarmarkSwap;
 import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.ProductEvent.AdResumptionRequested;
@@ -764,7 +765,7 @@ final class Samples {
         add(
                 Topics.PRODUCT_COMMANDS,
                 "item",
-                new EarmarkStock(EARMARK, item, 1, MARGAUX, 500, SALE));
+                new EarmarkStock(EARMARK, item, 1, MARGAUX, 500, SALE, null));
         add(
                 Topics.PRODUCT_COMMANDS,
                 "item",
@@ -776,18 +777,30 @@ final class Samples {
                         new CommandId("release"),
                         ORDER,
                         List.of(new OrderLine(MARGAUX, 2, null, item))));
-        add(Topics.PRODUCT_COMMANDS, new EarmarkStock(EARMARK, SALE, 1, MARGAUX, 500, null));
+        add(Topics.PRODUCT_COMMANDS, new EarmarkStock(EARMARK, SALE, 1, MARGAUX, 500, null, null));
         add(Topics.PRODUCT_COMMANDS, new AllotStock(ALLOTMENT, SALE, MARGAUX, 500, 390_000L, null));
         add(
                 Topics.PRODUCT_COMMANDS,
                 "bare",
                 new AllotStock(ALLOTMENT, SALE, MARGAUX, 500, null, null));
-        add(Topics.PRODUCT_COMMANDS, new ReturnAllotment(ALLOTMENT, SALE, null, null));
+        add(Topics.PRODUCT_COMMANDS, new ReturnAllotment(ALLOTMENT, SALE, null, null, null));
         add(
                 Topics.PRODUCT_COMMANDS,
                 "target-release",
-                new ReturnAllotment(ALLOTMENT, SALE, new SaleId(id(15)), null));
-        add(Topics.PRODUCT_COMMANDS, "written-off", new ReturnAllotment(ALLOTMENT, SALE, null, 2));
+                new ReturnAllotment(ALLOTMENT, SALE, new SaleId(id(15)), null, null));
+        add(
+                Topics.PRODUCT_COMMANDS,
+                "written-off",
+                new ReturnAllotment(ALLOTMENT, SALE, null, 2, null));
+        var swap = new EarmarkSwap(SALE, 2, MARGAUX, item);
+        add(
+                Topics.PRODUCT_COMMANDS,
+                "swap",
+                new EarmarkStock(EARMARK, item, 1, MARGAUX, 500, SALE, swap));
+        add(
+                Topics.PRODUCT_COMMANDS,
+                "swap",
+                new ReturnAllotment(ALLOTMENT, item, null, null, swap));
         add(Topics.PRODUCT_COMMANDS, new PromiseAllotment(ALLOTMENT, SALE, 18, AT));
         add(Topics.PRODUCT_COMMANDS, new ReduceAllotment(ALLOTMENT, SALE, 12, 2, "Dropped"));
         add(Topics.PRODUCT_COMMANDS, "bare", new ReduceAllotment(ALLOTMENT, SALE, 12, 0, null));

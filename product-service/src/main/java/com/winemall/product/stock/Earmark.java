@@ -53,6 +53,23 @@ public record Earmark(
         return new Earmark(saleId, productId, commandId, version, 0, units - allottedUnits, behind);
     }
 
+    /// Returns this sale's earmark with the wine, units and queue position of another.
+    Earmark withUnitsOf(Earmark other) {
+        return new Earmark(
+                saleId,
+                other.productId,
+                commandId,
+                version,
+                other.requested,
+                other.units,
+                other.behind);
+    }
+
+    /// Returns the earmark of a sale that has not requested any units yet.
+    static Earmark empty(SaleId saleId, ProductId productId) {
+        return new Earmark(saleId, productId, new CommandId(saleId + "/receipt"), 0, 0, 0, 0);
+    }
+
     StockEarmarked reply() {
         return new StockEarmarked(commandId, saleId, units);
     }

@@ -2,6 +2,7 @@ package com.winemall.product.stock;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
+import com.winemall.contracts.product.EarmarkSwap;
 import com.winemall.contracts.reply.AllotmentReply.EarmarkSoldAtPos;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 import java.util.ArrayList;
@@ -39,6 +40,21 @@ final class Earmarks {
     void remove(SaleId saleId) {
         all.remove(saleId);
         changed.add(saleId);
+    }
+
+    /// Has no effect the second time, or after a later plan of the first item.
+    void swap(EarmarkSwap swap) {
+        var first = of(swap.firstItemId());
+        var other = of(swap.otherItemId());
+        if (first == null
+                || first.version() >= swap.version()
+                || !first.productId().equals(swap.productId())
+                || (other != null && other.productId().equals(swap.productId()))) {
+            return;
+        }
+        other = other == null ? Earmark.empty(swap.otherItemId(), swap.productId()) : other;
+        put(first.withUnitsOf(other));
+        put(other.withUnitsOf(first));
     }
 
     /// Adds units that the caller has taken from the stock, and marks the sale for notification.

@@ -1,6 +1,5 @@
 package com.winemall.product.stock;
 
-import com.winemall.contracts.CommandId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.AllotmentCommand;
@@ -9,6 +8,7 @@ import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.product.AllotmentCommand.PromiseAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
+import com.winemall.contracts.product.EarmarkSwap;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReduced;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
@@ -46,6 +46,7 @@ final class SaleStock {
     }
 
     AllotmentReply earmark(EarmarkStock command) {
+        swap(command.swap());
         var before = earmarks.of(command.saleId());
         boolean isNew = before == null || before.version() < command.version();
         if (isNew && !allotments.has(command.saleId())) {
@@ -55,6 +56,14 @@ final class SaleStock {
                 command.commandId(),
                 command.saleId(),
                 earmarked(command.saleId(), command.productId()));
+    }
+
+    private void swap(@Nullable EarmarkSwap swap) {
+        if (swap != null
+                && !allotments.has(swap.firstItemId())
+                && !allotments.has(swap.otherItemId())) {
+            earmarks.swap(swap);
+        }
     }
 
     private void replan(EarmarkStock command) {
@@ -191,6 +200,7 @@ final class SaleStock {
     }
 
     AllotmentReply returnAllotment(ReturnAllotment command) {
+        swap(command.swap());
         if (command.writtenOff() != null) {
             shrink(command.saleId(), 0, command.writtenOff(), null);
         }
@@ -235,18 +245,7 @@ final class SaleStock {
     void setAside(SaleId saleId, Stock stock, int units) {
         var earmark = earmarks.of(saleId);
         stock.holdForBackorder(units);
-        earmarks.add(
-                earmark == null
-                        ? new Earmark(
-                                saleId,
-                                stock.productId(),
-                                new CommandId(saleId + "/receipt"),
-                                0,
-                                0,
-                                0,
-                                0)
-                        : earmark,
-                units);
+        earmarks.add(earmark == null ? Earmark.empty(saleId, stock.productId()) : earmark, units);
     }
 
     /// Whether the sale is planned or open, and sells this product.

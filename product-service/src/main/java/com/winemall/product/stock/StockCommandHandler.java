@@ -10,6 +10,7 @@ import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.product.AllotmentCommand.PromiseAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
+import com.winemall.contracts.product.EarmarkSwap;
 import com.winemall.contracts.product.ProductCommand;
 import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.StockCommand;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -125,6 +127,10 @@ public class StockCommandHandler {
         }
     }
 
+    private static List<SaleId> itemsOf(@Nullable EarmarkSwap swap) {
+        return swap == null ? List.of() : List.of(swap.firstItemId(), swap.otherItemId());
+    }
+
     private static Scope scopeOf(List<? extends ProductCommand> commands) {
         Set<ProductId> products = new HashSet<>();
         Set<OrderId> orders = new HashSet<>();
@@ -142,6 +148,7 @@ public class StockCommandHandler {
                 }
                 case EarmarkStock earmark -> {
                     sales.add(earmark.saleId());
+                    sales.addAll(itemsOf(earmark.swap()));
                     products.add(earmark.productId());
                 }
                 case AllotStock allot -> {
@@ -152,6 +159,7 @@ public class StockCommandHandler {
                 case ReduceAllotment reduce -> sales.add(reduce.saleId());
                 case ReturnAllotment returnCommand -> {
                     sales.add(returnCommand.saleId());
+                    sales.addAll(itemsOf(returnCommand.swap()));
                     if (returnCommand.targetReleaseId() != null) {
                         sales.add(returnCommand.targetReleaseId());
                     }

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CommandId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
@@ -18,7 +19,10 @@ import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Shortage;
+import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.contracts.product.AllotmentCommand;
+import com.winemall.contracts.product.EarmarkSwap;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
 import com.winemall.contracts.product.StockCommand;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
@@ -39,6 +43,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AllotmentTest {
 
@@ -157,6 +163,68 @@ class AllotmentTest {
 
         assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(10);
         assertThat(stocks.stock(BAROLO).available()).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void backorders_get_nothing_when_two_wines_of_an_offer_change_places(boolean isReversed) {
+        var swap = anOfferWithAllStockAndBackorders();
+
+        deliverTwice(
+                isReversed,
+                new EarmarkStock(new CommandId("first"), SALE, 2, BAROLO, 2, null, swap),
+                new EarmarkStock(new CommandId("other"), OTHER_SALE, 2, ALMAVIVA, 3, SALE, swap));
+
+        assertThat(stocks.announcements()).isEmpty();
+        assertThat(allot(SALE, BAROLO, 2)).isInstanceOf(StockAllotted.class);
+        assertThat(allot(OTHER_SALE, ALMAVIVA, 3)).isInstanceOf(StockAllotted.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_second_wine_keeps_its_units_when_the_first_is_removed(boolean isReversed) {
+        var swap = anOfferWithAllStockAndBackorders();
+
+        deliverTwice(
+                isReversed,
+                new EarmarkStock(new CommandId("first"), SALE, 2, BAROLO, 2, null, swap),
+                new ReturnAllotment(new CommandId("other"), OTHER_SALE, null, null, swap));
+
+        assertThat(allot(SALE, BAROLO, 2)).isInstanceOf(StockAllotted.class);
+        assertThat(stocks.stock(ALMAVIVA).available()).as("beside one backorder").isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_first_wine_keeps_its_units_when_a_new_one_is_put_before_it(boolean isReversed) {
+        stocks.put(ALMAVIVA, 3);
+        stocks.put(BAROLO, 2);
+        earmark(ALMAVIVA, 3, 1);
+        handle(reserveOrBackorder(order(1), null, TOMORROW, units(ALMAVIVA, 1)));
+        var swap = new EarmarkSwap(SALE, 2, ALMAVIVA, OTHER_SALE);
+
+        deliverTwice(
+                isReversed,
+                new EarmarkStock(new CommandId("first"), SALE, 2, BAROLO, 2, null, swap),
+                new EarmarkStock(new CommandId("other"), OTHER_SALE, 1, ALMAVIVA, 3, SALE, swap));
+
+        assertThat(allot(SALE, BAROLO, 2)).isInstanceOf(StockAllotted.class);
+        assertThat(allot(OTHER_SALE, ALMAVIVA, 3)).isInstanceOf(StockAllotted.class);
+    }
+
+    private EarmarkSwap anOfferWithAllStockAndBackorders() {
+        stocks.put(ALMAVIVA, 3);
+        stocks.put(BAROLO, 2);
+        earmark(ALMAVIVA, 3, 1);
+        handle(StockCommands.earmark(OTHER_SALE, BAROLO, 2, 1));
+        handle(reserveOrBackorder(order(1), null, TOMORROW, units(ALMAVIVA, 1)));
+        handle(reserveOrBackorder(order(2), null, TOMORROW, units(BAROLO, 1)));
+        return new EarmarkSwap(SALE, 2, ALMAVIVA, OTHER_SALE);
+    }
+
+    private void deliverTwice(boolean isReversed, AllotmentCommand one, AllotmentCommand other) {
+        var commands = List.of(one, one, other, other, one, other);
+        (isReversed ? commands.reversed() : commands).forEach(this::handle);
     }
 
     @Test

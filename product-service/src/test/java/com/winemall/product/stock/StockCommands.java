@@ -42,7 +42,13 @@ public final class StockCommands {
 
     public static EarmarkStock earmark(SaleId sale, ProductId wine, int quantity, int version) {
         return new EarmarkStock(
-                new CommandId(sale + "/earmark/" + version), sale, version, wine, quantity, null);
+                new CommandId(sale + "/earmark/" + version),
+                sale,
+                version,
+                wine,
+                quantity,
+                null,
+                null);
     }
 
     /// The numbers are the totals of the sale.
@@ -56,11 +62,11 @@ public final class StockCommands {
     }
 
     public static ReturnAllotment returnAllotment(SaleId sale, int writtenOff) {
-        return new ReturnAllotment(new CommandId(sale + "/return"), sale, null, writtenOff);
+        return new ReturnAllotment(new CommandId(sale + "/return"), sale, null, writtenOff, null);
     }
 
     public static ReturnAllotment returnAllotment(SaleId sale) {
-        return new ReturnAllotment(new CommandId(sale + "/return"), sale, null, null);
+        return new ReturnAllotment(new CommandId(sale + "/return"), sale, null, null, null);
     }
 
     public static ReserveStock reserve(OrderId order, @Nullable SaleId sale, OrderLine... lines) {

@@ -215,7 +215,7 @@ final class SimulatedStock implements SimulatedService {
 
     Following endSale() {
         return transaction((batch, _) ->
-                batch.handle(new ReturnAllotment(new CommandId("return"), SALE, null, null)));
+                batch.handle(new ReturnAllotment(new CommandId("return"), SALE, null, null, null)));
     }
 
     private Following transaction(BiConsumer<StockBatch, Following> work) {

@@ -21,13 +21,15 @@ public sealed interface AllotmentCommand extends ProductCommand {
     ///
     /// @param version the plan version; a newer one replaces the plan, and an older one is ignored
     /// @param offerId the offer that the sale is an item of; absent if that is `saleId`
+    /// @param swap absent unless the sale has just exchanged its wine with another item
     record EarmarkStock(
             CommandId commandId,
             SaleId saleId,
             int version,
             ProductId productId,
             int quantity,
-            @Nullable SaleId offerId)
+            @Nullable SaleId offerId,
+            @Nullable EarmarkSwap swap)
             implements AllotmentCommand {}
 
     /// Reserve all units of a sale, or none, beginning with those earmarked for it. If it has an
@@ -76,10 +78,12 @@ public sealed interface AllotmentCommand extends ProductCommand {
     ///   with this product
     /// @param writtenOff the written-off units, as in `ReduceAllotment`, which this command may
     ///   overtake; absent if there are none
+    /// @param swap absent unless the sale has just handed its wine to the offer's first item
     record ReturnAllotment(
             CommandId commandId,
             SaleId saleId,
             @Nullable SaleId targetReleaseId,
-            @Nullable Integer writtenOff)
+            @Nullable Integer writtenOff,
+            @Nullable EarmarkSwap swap)
             implements AllotmentCommand {}
 }

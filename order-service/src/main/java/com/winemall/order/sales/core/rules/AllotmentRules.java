@@ -238,7 +238,8 @@ public record AllotmentRules(LockedSale sale) {
                 sale.requests,
                 sale.plan.productId(),
                 sale.plan.quantity(),
-                otherOfferId());
+                otherOfferId(),
+                sale.swap);
     }
 
     AllotmentCommand allotStock() {
@@ -275,6 +276,7 @@ public record AllotmentRules(LockedSale sale) {
                 new CommandId(sale.id + "/return"),
                 sale.id,
                 sale.leftover.itemId(),
-                sale.shrinkage.writtenOff() == 0 ? null : sale.shrinkage.writtenOff());
+                sale.shrinkage.writtenOff() == 0 ? null : sale.shrinkage.writtenOff(),
+                sale.swap);
     }
 }

@@ -4,6 +4,7 @@ import static com.winemall.order.sales.core.sale.SaleTimes.earlier;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.SaleId;
+import com.winemall.contracts.product.EarmarkSwap;
 import com.winemall.order.sales.core.sale.Leftover;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SaleCancellation;
@@ -54,6 +55,9 @@ public final class LockedSale {
     @Nullable SaleCancellation cancellation;
     @Nullable Instant dueAt;
     @Nullable Instant deletedAt;
+
+    /// Not stored: only the commands of the transaction that exchanges the wines carry it.
+    @Nullable EarmarkSwap swap;
 
     LockedSale(LockedOffer offer, Sale stored, SaleRecordRepository records, SaleContext context) {
         this.offer = offer;

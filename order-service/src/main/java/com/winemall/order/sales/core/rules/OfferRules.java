@@ -2,6 +2,7 @@ package com.winemall.order.sales.core.rules;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
+import com.winemall.contracts.product.EarmarkSwap;
 import com.winemall.order.sales.core.sale.Leftover;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SalePlan;
@@ -49,7 +50,7 @@ public record OfferRules(LockedOffer offer) {
     }
 
     /// Gives each plan an item. The first item stays, because the offer has its id; each other one
-    /// stays with its wine, so that it keeps its earmarked units.
+    /// stays with its wine, or exchanges it with the first. Earmarked units follow their wine.
     private Optional<SaleRejection> arrange(
             List<SalePlan> plans, Function<SalePlan, Leftover> leftover, String staff) {
         if (offer.items().stream().anyMatch(it -> it.status != SaleStatus.SCHEDULED)) {
@@ -57,26 +58,32 @@ public record OfferRules(LockedOffer offer) {
                     "The units are set aside, so the wine and the price stay");
         }
         var first = offer.first();
-        if (!sells(first, plans.getFirst().productId())) {
+        var firstWine = plans.getFirst().productId();
+        var partner = laterItemOf(firstWine);
+        if (!sells(first, firstWine)) {
             // The HTTP API lets a release of one wine change it in any case.
-            if (offer.items().size() > 1 && first.records.isTargetRelease()) {
+            if ((offer.items().size() > 1 && first.records.isTargetRelease())
+                    || partner.filter(it -> it.records.isTargetRelease()).isPresent()) {
                 return Optional.of(new SaleRejection.IsTargetRelease());
             }
-            if (hasList() && offer.current().item(plans.getFirst().productId()).isPresent()) {
+            if (hasList() && partner.isPresent()) {
                 return SaleRejection.wrongStatus(
                         "Empty the list before another of its wines becomes the first one");
             }
             first.leftover = leftover.apply(plans.getFirst());
         }
+        partner.ifPresent(this::swapWithFirst);
         List<LockedSale> arranged = new ArrayList<>(List.of(first));
         for (var plan : plans.subList(1, plans.size())) {
             var place = new Sale.Item(first.id, arranged.size());
+            boolean wasFirst = sells(first, plan.productId());
             var sale =
-                    offer.items().stream()
-                            .skip(1)
-                            .filter(it -> sells(it, plan.productId()))
-                            .findAny()
+                    (wasFirst ? partner : laterItemOf(plan.productId()))
                             .orElseGet(() -> add(place, plan, leftover.apply(plan)));
+            if (wasFirst) {
+                sale.leftover = leftover.apply(plan);
+                swapWithFirst(sale);
+            }
             sale.item = place;
             arranged.add(sale);
         }
@@ -90,6 +97,18 @@ public record OfferRules(LockedOffer offer) {
             }
         }
         return Optional.empty();
+    }
+
+    private Optional<LockedSale> laterItemOf(ProductId wine) {
+        return offer.items().stream().skip(1).filter(it -> sells(it, wine)).findAny();
+    }
+
+    /// The first item's new plan follows, with the next version.
+    private void swapWithFirst(LockedSale other) {
+        var first = offer.first();
+        first.swap =
+                new EarmarkSwap(first.id, first.requests + 1, first.plan.productId(), other.id);
+        other.swap = first.swap;
     }
 
     /// Shares belong to an item, so they do not follow a wine that moves to the first item.

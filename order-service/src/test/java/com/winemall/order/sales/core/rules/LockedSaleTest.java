@@ -48,7 +48,8 @@ class LockedSaleTest {
 
         assertThat(stored.commands)
                 .containsExactly(
-                        new EarmarkStock(new CommandId(ID + "/earmark/1"), ID, 1, WINE, 5, null));
+                        new EarmarkStock(
+                                new CommandId(ID + "/earmark/1"), ID, 1, WINE, 5, null, null));
         assertThat(stored.sale.dueAt()).isEqualTo(stored.now.plusSeconds(5));
         assertThat(stored.sale.awaitsUnits()).isTrue();
         assertThat(stored.whenDue().commands).hasSize(2);
@@ -75,7 +76,8 @@ class LockedSaleTest {
         assertThat(stored.<Boolean>change(it -> it.allotment().apply(late))).isFalse();
         assertThat(stored.last(EarmarkStock.class))
                 .isEqualTo(
-                        new EarmarkStock(new CommandId(ID + "/earmark/2"), ID, 2, WINE, 9, null));
+                        new EarmarkStock(
+                                new CommandId(ID + "/earmark/2"), ID, 2, WINE, 9, null, null));
         assertThat(stored.sale.available()).isNull();
         assertThat(stored.sale.opensAt()).isEqualTo(NOON.plusSeconds(60));
     }

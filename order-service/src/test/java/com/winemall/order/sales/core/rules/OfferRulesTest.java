@@ -15,6 +15,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
+import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
+import com.winemall.contracts.product.EarmarkSwap;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.order.sales.core.sale.Leftover;
 import com.winemall.order.sales.core.sale.Offer;
@@ -53,6 +56,32 @@ class OfferRulesTest {
         assertThat(Offer.of(offer.toStore().stream().map(LockedSale::current).toList()))
                 .extracting(Offer::isRemovedItem)
                 .containsExactly(true, false);
+    }
+
+    @Test
+    void both_items_announce_that_they_have_exchanged_their_wines() {
+        plan(SaleKind.RELEASE, RED, WHITE);
+        var other = offer.items().getLast();
+
+        assertThat(replan(WHITE, RED)).isEmpty();
+
+        var first = (EarmarkStock) offer.first().effects.commands().getLast();
+        var second = (EarmarkStock) other.effects.commands().getLast();
+        assertThat(offer.items()).extracting(it -> it.plan).containsExactly(WHITE, RED);
+        assertThat(List.of(first.swap(), second.swap()))
+                .containsOnly(new EarmarkSwap(ID, first.version(), RED.productId(), other.id));
+    }
+
+    @Test
+    void the_item_whose_wine_becomes_the_only_one_hands_over_its_units() {
+        plan(SaleKind.RELEASE, RED, WHITE);
+        var other = offer.items().getLast();
+
+        assertThat(replan(WHITE)).isEmpty();
+
+        var first = (EarmarkStock) offer.first().effects.commands().getLast();
+        assertThat(((ReturnAllotment) other.effects.commands().getLast()).swap())
+                .isEqualTo(new EarmarkSwap(ID, first.version(), RED.productId(), other.id));
     }
 
     @Test
