@@ -1,11 +1,9 @@
 package com.winemall.order;
 
-import com.winemall.contracts.ProductId;
 import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.order.sales.HeldBeacon;
 import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.order.shop.BottleSizeClient;
-import com.winemall.order.shop.StockClient;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.LocalMall;
 import com.winemall.test.RunningClock;
@@ -14,7 +12,6 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import java.util.Collection;
 import java.util.Map;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.context.TestConfiguration;
@@ -93,18 +90,8 @@ public @interface OrderServiceTest {
 
         @Bean
         @Primary
-        StockClient oneUnitOfEachWine() {
-            return new StockClient() {
-                @Override
-                public Map<ProductId, Integer> of(Collection<ProductId> wines) {
-                    return Map.of(Shop.ALMAVIVA, 1, Shop.BAROLO, 1);
-                }
-
-                @Override
-                public Map<ProductId, Integer> forSale(Collection<ProductId> wines) {
-                    return of(wines);
-                }
-            };
+        InMemoryStockClient knownStock() {
+            return new InMemoryStockClient();
         }
     }
 }

@@ -1,7 +1,6 @@
 package com.winemall.order.sales;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.PlaceOrder;
 import com.winemall.order.orders.PlaceOrderHandler;
@@ -13,6 +12,7 @@ import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.sales.core.allocation.AllocationRequest;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SaleStatus;
+import com.winemall.order.shop.StockClient;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
@@ -33,29 +33,39 @@ public class GrantRequestHandler {
     private final AllocationRequestRepository requests;
 
     private final PlaceOrderHandler placeHandler;
+    private final StockClient stock;
     private final Clock clock;
 
     GrantRequestHandler(
             SaleChangeService saleChanges,
             AllocationRequestRepository requests,
             PlaceOrderHandler placeHandler,
+            StockClient stock,
             Clock clock) {
         this.saleChanges = saleChanges;
         this.requests = requests;
 
         this.placeHandler = placeHandler;
+        this.stock = stock;
         this.clock = clock;
     }
 
     /// @param orderId the ID for the new order
-    public Outcome handle(SaleId saleId, UUID requestId, int quantity, OrderId orderId) {
+    public Outcome handle(Sale release, UUID requestId, int quantity, OrderId orderId) {
+        // A rejected order would tell the customer of a cancellation, so the stock is checked
+        // first.
+        var wine = release.plan().productId();
+        boolean isShort = stock.of(List.of(wine)).getOrDefault(wine, quantity) < quantity;
         // The release is locked, so that its cancellation either sees the order or prevents it.
         return saleChanges
-                .change(saleId, locked -> grant(locked.current(), requestId, quantity, orderId))
+                .change(
+                        release.id(),
+                        it -> grant(it.current(), requestId, quantity, isShort, orderId))
                 .orElseGet(Outcome.NotFound::new);
     }
 
-    private Outcome grant(Sale release, UUID requestId, int quantity, OrderId orderId) {
+    private Outcome grant(
+            Sale release, UUID requestId, int quantity, boolean isShort, OrderId orderId) {
         var saleId = release.id();
         if (release.cancellation() != null) {
             return new Outcome.SaleCancelled();
@@ -73,6 +83,9 @@ public class GrantRequestHandler {
 
         if (release.status() != SaleStatus.CLOSED) {
             return new Outcome.NotClosed();
+        }
+        if (isShort) {
+            return new Outcome.NoStock();
         }
         var order = order(orderId, request, quantity, release);
         if (!(placeHandler.placeGranted(order) instanceof PlaceOrder.Outcome.Placed)) {
@@ -120,6 +133,8 @@ public class GrantRequestHandler {
 
         /// The release has not returned its units yet.
         record NotClosed() implements Outcome {}
+
+        record NoStock() implements Outcome {}
 
         record SaleCancelled() implements Outcome {}
 

@@ -36,6 +36,7 @@ import com.winemall.firstcome.reconciliation.PoolService;
 import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.order.AnotherInstance;
 import com.winemall.order.Client;
+import com.winemall.order.InMemoryStockClient;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
@@ -1109,7 +1110,8 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void staff_grant_a_late_request_once_from_what_is_for_sale() {
+    void staff_grant_a_late_request_once_from_what_is_for_sale(
+            @Autowired InMemoryStockClient stock) {
         var sale = merchant.opened(plan().quantity(5));
         var guest = newGuest();
         var entry = enter(sale, guest);
@@ -1124,6 +1126,11 @@ class ReleaseSaleIT {
         var id = requests(sale).text("/content/0/id");
         assertThat(grant(sale, id, 4).code()).isEqualTo("INVALID_REQUEST");
 
+        stock.put(wine, 1);
+        assertThat(grant(sale, id, 2).code()).isEqualTo("NOT_ENOUGH_STOCK");
+        assertThat(guest.get("/api/orders").body().at("/content")).as("only the entry").hasSize(1);
+
+        stock.put(wine, 2);
         var rejection = inBackground(() -> grant(sale, id, 2));
         var rejected = granted(guest, null);
         saga.cancel(rejected.orderId(), CancelReason.STOCK_OUT);

@@ -9,6 +9,7 @@ import com.winemall.order.sales.AllocationRequestRepository;
 import com.winemall.order.sales.GrantRequestHandler;
 import com.winemall.order.sales.GrantRequestHandler.Outcome;
 import com.winemall.order.sales.core.allocation.AllocationRequest;
+import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.web.CustomerActionHandler.OwnAllocationRequest;
 import com.winemall.order.shop.DataLossGate;
@@ -186,7 +187,7 @@ class AllocationRequestController {
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId,
             @Valid Paging paging) {
-        var sale = itemOfRelease(id, productId);
+        var sale = itemOfRelease(id, productId).id();
         var page = requests.page(sale, paging.after(), paging.offset(), paging.size());
         return PageOf.of(page, paging, () -> requests.count(sale)).map(AllocationRequestView::of);
     }
@@ -232,12 +233,11 @@ class AllocationRequestController {
                     itemOfRelease(id, productId), allocationRequestId, body.quantity(), orderId)) {
                 case Outcome.Granted(var request, var order) -> {
                     if (watch.await(DECISION_TIMEOUT, order).status().isEnded()) {
-                        throw new ProblemException(
-                                SaleProblem.NOT_ENOUGH_STOCK,
-                                "The units are sold, or kept for the backorders");
+                        throw notEnoughStock();
                     }
                     yield AllocationRequestView.of(request);
                 }
+                case Outcome.NoStock _ -> throw notEnoughStock();
                 case Outcome.NotFound _ ->
                         throw new ProblemException(
                                 SaleProblem.ALLOCATION_REQUEST_NOT_FOUND,
@@ -264,8 +264,13 @@ class AllocationRequestController {
         }
     }
 
-    private SaleId itemOfRelease(UUID id, @Nullable UUID productId) {
-        return saleFinder.item(saleFinder.release(id).id().value(), productId).id();
+    private static ProblemException notEnoughStock() {
+        return new ProblemException(
+                SaleProblem.NOT_ENOUGH_STOCK, "The units are sold, or kept for the backorders");
+    }
+
+    private Sale itemOfRelease(UUID id, @Nullable UUID productId) {
+        return saleFinder.item(saleFinder.release(id).id().value(), productId);
     }
 
     /// The quantity of an allocation request or grant.
