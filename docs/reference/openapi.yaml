@@ -23709,10 +23709,15 @@ components:
           type: integer
           format: int32
           description: The units offered.
+        removed:
+          type: boolean
+          description: "Whether the customer is not on the list, and appears only\
+            \ because of an order."
         requested:
           type: integer
           format: int32
-          description: The additional units requested.
+          description: "The additional units requested, without those that staff have\
+            \ since added to the share or granted manually."
         taken:
           type: integer
           format: int32
@@ -23724,6 +23729,7 @@ components:
       - grantedManually
       - orders
       - quantity
+      - removed
       - requested
       - taken
     Localized:
@@ -26546,7 +26552,8 @@ components:
         requested:
           type: integer
           format: int32
-          description: The additional units requested.
+          description: "The additional units requested, without those that staff have\
+            \ since added to the share or granted manually."
         saleId:
           type: string
           format: uuid
@@ -26677,7 +26684,8 @@ components:
         requested:
           type: integer
           format: int32
-          description: The additional units requested.
+          description: "The additional units requested, without those that staff have\
+            \ since added to the share or granted manually."
         status:
           type: string
           description: The wine's status. `GRANTING` means that ordering has ended
@@ -31244,7 +31252,8 @@ components:
         requested:
           type: integer
           format: int32
-          description: The additional units requested.
+          description: "The additional units requested, without those that staff have\
+            \ since added to the share or granted manually."
         taken:
           type: integer
           format: int32

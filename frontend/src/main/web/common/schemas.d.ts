@@ -2537,6 +2537,7 @@ export interface components {
             name?: string;
             orders: components["schemas"]["ShareOrder"][];
             quantity: number;
+            removed: boolean;
             requested: number;
             taken: number;
         };

@@ -3,11 +3,10 @@ import { useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
-import { Field, type Fields } from "../../common/Field";
+import { Field } from "../../common/Field";
 import { day, longDay, money, number, time } from "../../common/format";
 import { itemsOf } from "../../common/sales";
 import { instantOf, minuteOf } from "../timeInput";
-import { postOnce } from "../../common/postOnce";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
@@ -26,6 +25,7 @@ import { Section } from "../Section";
 import { SaleMethodFields, useMethodsForSales, methodsOf } from "../settings/PaymentMethodFields";
 import { text } from "../text";
 import { AllocationState } from "./AllocationsPage";
+import { Grant } from "./Grant";
 import { isRunning } from "./isRunning";
 import { Shares } from "./Shares";
 import { LeftoverChoice, leftoverOf } from "./LeftoverChoice";
@@ -154,7 +154,7 @@ export function AllocationPage({ id }: { id: string }) {
               saved={() => reload().then(() => setEditing(false))}
             />
           ) : (
-            <Shares rows={shares.data} items={itemsOf(it)} />
+            <Shares allocation={it} rows={shares.data} reload={reload} />
           ))}
       </Section>
       <Rows
@@ -292,7 +292,7 @@ function Actions({ allocation, canCancel, reload }: Props & { canCancel: boolean
 function Changes({ allocation, item, reload }: ItemProps) {
   const { id, endsAt } = allocation;
   const items = itemsOf(allocation);
-  const { productId, status, quantity, totals } = item;
+  const { productId, status, quantity } = item;
   const words = text.allocation;
   const change = async (fields: Record<string, string>) => {
     const body = {
@@ -304,23 +304,7 @@ function Changes({ allocation, item, reload }: ItemProps) {
   };
   return (
     <>
-      {status !== "ALLOTTING" && status !== "SHORT" && (
-        <Action
-          title={words.grant}
-          button={words.grantButton}
-          successMessage={words.grantCreated}
-          isCumulative
-          action={async ({ email, quantity }: Fields<"email" | "quantity">) => {
-            const body = { email, quantity: Number(quantity) };
-            await postOnce(apiPath("/api/sales/{id}/allocations/grants", { id, productId }), body);
-            await reload();
-          }}
-        >
-          <p class="soft">{words.grantDetail({ free: totals?.free ?? 0 })}</p>
-          <Field name="email" type="email" label={text.address} required />
-          <Field name="quantity" type="number" min={1} max={999} label={text.bottles} required />
-        </Action>
-      )}
+      <Grant allocation={allocation} item={item} reload={reload} />
       {status !== "ALLOTTING" && status !== "SHORT" && (
         <WriteOff of={id} productId={productId} reload={reload} />
       )}

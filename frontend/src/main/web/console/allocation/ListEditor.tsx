@@ -43,7 +43,9 @@ export function ListEditor({ allocation, shares, saved }: Props) {
   const [list, setList] = useState(() =>
     shares
       .flatMap(({ email, ...row }) =>
-        email ? lineOf({ email, quantities: itemsOf(row).map((it) => it.quantity) }) : [],
+        email && !row.removed
+          ? lineOf({ email, quantities: itemsOf(row).map((it) => it.quantity) })
+          : [],
       )
       .join("\n"),
   );
@@ -191,7 +193,9 @@ function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow
   );
   const fits = sums.every(({ sum, most }) => sum <= most);
   const listed = new Set(good.map(({ customerId }) => customerId));
-  const dropped = shares.filter((it) => it.email && !listed.has(it.customerId)).length;
+  const dropped = shares.filter(
+    (it) => it.email && !it.removed && !listed.has(it.customerId),
+  ).length;
   const isOpen = allocation.status === "OPEN";
   const save = async () => {
     // The list is sent as text, because as JSON a list that passed the preview could be too large

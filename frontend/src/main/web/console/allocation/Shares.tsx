@@ -1,10 +1,11 @@
 import { number } from "../../common/format";
 import { itemsOf } from "../../common/sales";
-import type { AllocationItem, ListedShare } from "../api";
+import type { Allocation, AllocationItem, ListedShare } from "../api";
 import { Table } from "../Board";
 import { OrderLink } from "../order/OrdersPage";
 import { WineTitle } from "../release/ItemTable";
 import { text } from "../text";
+import { Grant } from "./Grant";
 
 const COLUMNS = ["quantity", "taken", "requested", "granted", "grantedManually"] as const;
 
@@ -19,16 +20,18 @@ export const WineColumns = ({ items }: { items: AllocationItem[] }) => (
   </>
 );
 
+type Props = { allocation: Allocation; rows: ListedShare[]; reload: () => Promise<unknown> };
+
 /** Who took what. One wine has a column for each figure, and several wines have one each. */
-export const Shares = ({ rows, items }: { rows: ListedShare[]; items: AllocationItem[] }) => (
+export const Shares = ({ allocation, rows, reload }: Props) => (
   <div class="shares">
     <Table label={text.allocation.whoTookWhat}>
       <thead>
         <tr>
           <th scope="col">{text.customer}</th>
           <th scope="col">{text.address}</th>
-          {items.length > 1 ? (
-            <WineColumns items={items} />
+          {itemsOf(allocation).length > 1 ? (
+            <WineColumns items={itemsOf(allocation)} />
           ) : (
             COLUMNS.map((name) => (
               <th scope="col" class="amount">
@@ -41,14 +44,14 @@ export const Shares = ({ rows, items }: { rows: ListedShare[]; items: Allocation
       </thead>
       <tbody>
         {rows.map((row) => (
-          <Row key={row.customerId} of={row} />
+          <Row key={row.customerId} of={row} allocation={allocation} reload={reload} />
         ))}
       </tbody>
     </Table>
   </div>
 );
 
-function Row({ of: row }: { of: ListedShare }) {
+function Row({ of: row, allocation, reload }: Omit<Props, "rows"> & { of: ListedShare }) {
   const words = text.allocation;
   const orders = new Map(
     itemsOf(row)
@@ -81,6 +84,21 @@ function Row({ of: row }: { of: ListedShare }) {
           </div>
         ))}
         {itemsOf(row).some((it) => it.declined) && words.actions.DECLINED}
+        {row.removed && <span class="badge ended">{words.notListed}</span>}
+        {itemsOf(allocation).map((item, index) => {
+          const { requested, granted } = itemsOf(row)[index]!;
+          const quantity = Math.min(requested - granted, item.totals?.free ?? 0);
+          return (
+            row.email &&
+            quantity > 0 && (
+              <Grant
+                key={item.productId}
+                {...{ allocation, item, reload }}
+                request={{ email: row.email, quantity }}
+              />
+            )
+          );
+        })}
       </td>
     </tr>
   );

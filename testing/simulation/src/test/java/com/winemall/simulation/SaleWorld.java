@@ -23,7 +23,6 @@ import com.winemall.order.sales.core.allocation.AllocationLogEntry.Action;
 import com.winemall.order.sales.core.allocation.AllocationOrder;
 import com.winemall.order.sales.core.allocation.Share;
 import com.winemall.order.sales.core.ballot.BallotStage;
-import com.winemall.order.sales.core.rules.LockedOffer;
 import com.winemall.order.sales.core.rules.LockedSale;
 import com.winemall.order.sales.core.rules.NewAllocationList;
 import com.winemall.order.sales.core.rules.OfferRules;
@@ -77,6 +76,7 @@ final class SaleWorld {
     private final SimulatedOrchestrator orchestrator;
     private final SimulatedSale sale;
     private final BallotInvariantChecker ballotInvariants;
+    private final AllocationEdits edits = new AllocationEdits(STAFF);
     private final Map<SaleId, SaleStatus> statuses = new HashMap<>();
 
     /// Null unless this is a ballot whose staff try to steer it.
@@ -191,7 +191,7 @@ final class SaleWorld {
             }
         }
         if (sale.current().isAllocation()) {
-            network.act(() -> sale.changeOffer(this::changeTheList));
+            network.act(() -> sale.changeOffer(it -> edits.changeTheList(it, randomList())));
         }
         if (random.nextInt(3) == 0) {
             network.at(
@@ -402,9 +402,10 @@ final class SaleWorld {
     }
 
     private Following inAnAllocation(SimulatedItem item, CustomerId customer, int quantity) {
-        return switch (random.nextInt(16)) {
-            case 0, 1 -> sale.changeOffer(this::changeTheList);
-            case 2 -> sale.change(item, it -> it.list().grantManually(customer, quantity, STAFF));
+        return switch (random.nextInt(17)) {
+            case 0, 1 -> sale.changeOffer(it -> edits.changeTheList(it, randomList()));
+            case 2 -> sale.change(item, it -> edits.assign(it, customer, quantity));
+            case 16 -> sale.changeOffer(it -> edits.saveTheListUnchanged(it, random.nextBoolean()));
             case 3 -> sale.changeShare(customer, LockedShare::decline);
             case 4, 5, 6, 7 ->
                     sale.changeShare(customer, it -> it.request(item.id(), random.nextInt(4)));
@@ -429,17 +430,14 @@ final class SaleWorld {
         return sale.changeOffer(it -> it.rules().cancel(anyItem().id(), CORKED));
     }
 
-    private void changeTheList(LockedOffer locked) {
+    private NewAllocationList randomList() {
         SequencedMap<CustomerId, List<Integer>> list = new LinkedHashMap<>();
         for (int i = 0; i < CUSTOMERS; i++) {
             list.put(
                     customer(random.nextInt(CUSTOMERS)),
                     random.ints(sale.items().size(), 0, 3).boxed().toList());
         }
-        boolean isRejected = new NewAllocationList(list).applyTo(locked, STAFF).isPresent();
-        require(
-                !isRejected || locked.items().stream().allMatch(it -> it.effects().log().isEmpty()),
-                "a part of a rejected list was stored");
+        return new NewAllocationList(list);
     }
 
     private Following increaseQuantity(SimulatedItem item) {

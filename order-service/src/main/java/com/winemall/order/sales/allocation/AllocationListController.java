@@ -95,6 +95,7 @@ class AllocationListController {
                             customer,
                             user == null ? null : user.email(),
                             user == null ? null : user.name(),
+                            lists.stream().noneMatch(it -> it.isListed(customer)),
                             items.get(itemIndex),
                             items);
                 })
@@ -158,12 +159,14 @@ class AllocationListController {
     /// @param customerId the customer ID
     /// @param email the customer's email address; absent if the account was deleted
     /// @param name the customer's name; absent if the account was deleted
+    /// @param removed whether the customer is not on the list, and appears only because of an order
     /// @param share the customer's share
     /// @param items the share of each wine, in sale item order
     record ListedShare(
             CustomerId customerId,
             @Nullable String email,
             @Nullable String name,
+            boolean removed,
             @JsonUnwrapped ShareView share,
             @Nullable List<ShareView> items) {}
 }

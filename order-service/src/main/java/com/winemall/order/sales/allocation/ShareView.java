@@ -12,7 +12,8 @@ import java.util.List;
 /// @param quantity the units offered
 /// @param taken the units ordered from the share
 /// @param declined whether the customer declined the offer
-/// @param requested the additional units requested
+/// @param requested the additional units requested, without those that staff have since added to
+///   the share or granted manually
 /// @param granted the requested units that were granted
 /// @param grantedManually the units granted manually by staff
 /// @param orders the customer's orders from the allocation

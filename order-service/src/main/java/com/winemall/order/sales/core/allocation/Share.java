@@ -8,9 +8,10 @@ import com.winemall.contracts.CustomerId;
 ///   requests
 /// @param quantity the units reserved for the customer until the end; 0 if the customer can only
 ///   make a request
-/// @param requested the units that the customer requests beyond the share
+/// @param requested the units that the customer requests beyond the share, without those that staff
+///   have given since
 /// @param declined whether the customer has declined the part of the share that is not taken yet
-/// @param removed whether the customer was taken off the list, and only keeps what was ordered
+/// @param removed whether the customer is not on the list, and only keeps what was ordered
 /// @param isFormerCustomer whether the customer has deleted the account
 public record Share(
         CustomerId customerId,

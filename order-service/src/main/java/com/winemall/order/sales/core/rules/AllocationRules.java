@@ -113,6 +113,21 @@ public final class AllocationRules implements AdmissionRules {
         } else if (before == null || before.removed() || before.quantity() != share.quantity()) {
             list.log(Action.LISTED, share.customerId(), share.quantity(), staff);
             offer(share);
+            if (before != null) {
+                countAgainstRequest(
+                        share.customerId(), share.quantity() - before.quantity(), staff);
+            }
+        }
+    }
+
+    /// Whatever staff give a customer fulfils the open part of the customer's request first.
+    private void countAgainstRequest(CustomerId customer, int given, @Nullable String staff) {
+        var share = Objects.requireNonNull(balances().shareOf(customer));
+        int fulfilled =
+                Math.min(given, share.requested() - balances().drawn(customer, Action.GRANTED));
+        if (fulfilled > 0) {
+            list.put(share.requesting(share.requested() - fulfilled));
+            list.log(Action.REQUESTED, customer, share.requested() - fulfilled, staff);
         }
     }
 
@@ -128,7 +143,8 @@ public final class AllocationRules implements AdmissionRules {
         }
     }
 
-    /// Places an order for a customer, of units that no share and no order has.
+    /// Places an order for a customer, of units that no share and no order has. That does not put
+    /// the customer on the list.
     public AllocationOrderResult grantManually(CustomerId customer, int quantity, String staff) {
         if (sale.current().cancellation() != null) {
             return new AllocationOrderResult.Rejected(
@@ -143,9 +159,10 @@ public final class AllocationRules implements AdmissionRules {
                     new SaleRejection.TooFewUnits(quantity, free()));
         }
         if (balances().shareOf(customer) == null) {
-            list.put(Share.of(customer, balances().shares().size(), 0));
+            list.put(Share.of(customer, 0, 0).unlisted(balances().shares().size(), 0));
         }
         var draw = list.draw(sale.current(), Action.GRANTED_MANUALLY, customer, quantity, staff);
+        countAgainstRequest(customer, quantity, staff);
         sale.closing().reconsiderKeptUnits();
         return new AllocationOrderResult.Placed(draw);
     }

@@ -237,6 +237,40 @@ class AllocationRulesTest {
     }
 
     @Test
+    void units_that_staff_assign_count_against_the_request() {
+        stored.list(Map.of(KIM, 0, LEE, 1));
+        request(KIM, 2);
+        request(LEE, 2);
+
+        stored.change(it -> it.list().grantManually(KIM, 2, STAFF));
+
+        assertThat(stored.balances().deal(2)).isEqualTo(Map.of(LEE, 2));
+    }
+
+    @Test
+    void a_raised_share_counts_against_the_request_and_an_unchanged_one_does_not() {
+        stored.list(Map.of(KIM, 1));
+        request(KIM, 3);
+
+        stored.list(Map.of(KIM, 3));
+        stored.list(Map.of(KIM, 3));
+
+        assertThat(stored.balances().deal(2)).isEqualTo(Map.of(KIM, 1));
+    }
+
+    @Test
+    void a_removed_customer_stays_removed_when_the_list_repeats_what_was_ordered() {
+        stored.list(Map.of(KIM, 2, LEE, 1));
+        take(KIM, 1);
+        stored.list(Map.of(LEE, 1));
+
+        stored.list(Map.of(KIM, 1, LEE, 2));
+
+        assertThat(stored.balances().isListed(KIM)).isFalse();
+        assertThat(stored.notices).filteredOn(it -> it.customerId().equals(KIM)).hasSize(1);
+    }
+
+    @Test
     void a_list_promises_no_more_than_there_is_and_no_less_than_was_taken() {
         stored.list(Map.of(KIM, 3));
         take(KIM, 2);
@@ -331,7 +365,7 @@ class AllocationRulesTest {
         take(KIM, 2);
         stored.list(Map.of());
 
-        stored.list(Map.of(KIM, 2));
+        stored.list(Map.of(KIM, 3));
 
         assertThat(stored.notices).hasSize(2).last().isInstanceOf(AllocationOffered.class);
         assertThat(request(KIM, 1)).isEmpty();
@@ -522,12 +556,12 @@ class AllocationRulesTest {
     }
 
     @Test
-    void a_customer_who_is_given_bottles_joins_the_end_of_the_list_without_a_share() {
+    void a_customer_who_is_given_bottles_does_not_join_the_list() {
         var open = StoredSale.open(ALLOCATION).promising(2);
 
         open.change(it -> it.list().grantManually(LEE, 1, StoredSale.STAFF));
 
-        assertThat(open.shares.get(LEE)).isEqualTo(Share.of(LEE, 1, 0));
+        assertThat(open.shares.get(LEE)).isEqualTo(Share.of(LEE, 1, 0).unlisted(1, 0));
     }
 
     @Test
