@@ -12,21 +12,11 @@ type Post<Extra = never> = <P extends PathFor<"POST">, Body extends BodyOf<"POST
 const ATTEMPTS = 4;
 
 /**
- * A payment that the customer has approved is retried more often, because all winners of a release
- * pay at the same time.
- */
-const PAYMENT_ATTEMPTS = 10;
-
-/**
  * Sends a request that must take effect only once, even after a second click, a retry or a reload.
  * The same request keeps its idempotency key until it gets a response.
  */
 export const postOnce: Post<Record<string, string>> = (path, body, headers = {}) =>
   once(path, body, (key) => post(path, body, key, headers));
-
-/** Like [postOnce], for a payment. */
-export const payOnce: Post = (path, body) =>
-  once(path, body, (key) => post(path, body, key, {}), PAYMENT_ATTEMPTS);
 
 /**
  * Like [postOnce], for an entry to a release or the claim of a coupon. The request is sent over the
@@ -52,12 +42,11 @@ async function once<T>(
   path: string,
   body: unknown,
   send: (key: string) => Promise<T>,
-  attempts?: number,
 ): Promise<T> {
   const name = `once:${path}`;
   const key = storedKey(name, JSON.stringify(body));
   try {
-    const response = await retryWhileUnavailable(() => send(key), attempts);
+    const response = await retryWhileUnavailable(() => send(key));
     // The key is kept during a lottery, because retrying the request with it fetches the result.
     if ((response as { outcome?: string } | undefined)?.outcome !== "IN_LOTTERY")
       localStorage.removeItem(name);
@@ -82,7 +71,8 @@ export async function retryWhileUnavailable<T>(
       if (attempt === attempts)
         throw error instanceof UnavailableError ? error : new UnavailableError();
       const seconds = Math.max(attempt, (error as UnavailableError).retryAfter ?? 0);
-      await new Promise((resolve) => setTimeout(resolve, 1000 * seconds));
+      // Jitter spreads out the clients that were rejected together.
+      await new Promise((resolve) => setTimeout(resolve, 1000 * (seconds + Math.random() / 2)));
     }
   }
 }

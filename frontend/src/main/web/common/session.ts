@@ -52,9 +52,6 @@ export class UnavailableError extends Error {
   }
 }
 
-/** A payment has to wait for others. It is retried as after an outage, but the shop is up. */
-export class BusyError extends UnavailableError {}
-
 /** Returns the problem that a page shows for a failed request. Any other error is thrown again. */
 export function problemOf(error: unknown): Problem {
   if (error instanceof RejectedError) return error.problem;
@@ -226,7 +223,8 @@ async function requestFile(method: string, path: string, options: Call): Promise
  * the shop.
  */
 export function failureOf(problem: Problem, retryAfter?: number) {
-  if (problem.behindOtherPayments) return new BusyError(retryAfter);
+  // A payment that has to wait for others is retried as after an outage, but the shop is up.
+  if (problem.behindOtherPayments) return new UnavailableError(retryAfter);
   if (problem.code === "SERVICE_UNAVAILABLE" || (problem.status >= 502 && !problem.code)) {
     outage.set(true);
     return new UnavailableError(retryAfter);

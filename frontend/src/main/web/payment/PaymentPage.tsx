@@ -51,7 +51,10 @@ export function PaymentPage({ id }: { id: string }) {
       if (prepared.opensWindow) await startSession({ id }, { opensWindow: true });
       const { token, rejection } = await withProvider(() => prepared.pay(fields));
       setRejection(rejection);
-      if (token) finish(token);
+      if (!token) return;
+      // The payment may have to queue, so the shop learns first that it began in time.
+      if (!prepared.opensWindow) await startSession({ id }, { opensWindow: true });
+      finish(token);
     });
   };
   useEffect(() => void (approved ? finish(approved) : start()), []);

@@ -1,13 +1,14 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Order, Wine } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
-import { payOnce } from "../../common/postOnce";
+import { postOnce } from "../../common/postOnce";
 import { go, useQuery } from "../../common/router";
-import { BusyError, problemOf, expectedTotalKey, type Problem } from "../../common/session";
+import { UnavailableError, problemOf, expectedTotalKey, type Problem } from "../../common/session";
 import { noteOf } from "./checkoutNote";
+import { startSession } from "./paymentSession";
 
 /** After these problems, a reload continues the payment. */
-const RETRYABLE_CODES = ["UNREACHABLE", "BUSY", "UNAUTHENTICATED"];
+const RETRYABLE_CODES = ["UNREACHABLE", "PAYMENT_UNAVAILABLE", "UNAUTHENTICATED"];
 
 /** What came of a payment. It is empty if the page had none to complete. */
 export type Payment = {
@@ -54,20 +55,33 @@ export function usePayment(id: string) {
 
 async function pay(id: string, token: string): Promise<Payment> {
   try {
-    const path = apiPath("/api/orders/{id}/payment", { id });
-    const expectedTotal = sessionStorage.getItem(expectedTotalKey(id));
-    return {
-      updatedOrder: await payOnce(path, {
-        method: "CARD",
-        token,
-        ...(expectedTotal && { expectedTotal: +expectedTotal }),
-      }),
-    };
+    return { updatedOrder: await submit(id, token) };
   } catch (error) {
-    if (error instanceof BusyError) return { problem: { status: 503, code: "BUSY" } };
     const problem = problemOf(error);
     // NOT_PAYABLE means that another tab or the provider itself completed the payment first. The
     // order then shows the result.
     return problem.code === "NOT_PAYABLE" ? {} : { problem };
+  }
+}
+
+/**
+ * All winners of a release pay at once, so a payment may queue for minutes. It is retried for as
+ * long as the shop is up and the order can be paid.
+ */
+async function submit(id: string, token: string) {
+  const path = apiPath("/api/orders/{id}/payment", { id });
+  const expectedTotal = sessionStorage.getItem(expectedTotalKey(id));
+  for (;;) {
+    try {
+      return await postOnce(path, {
+        method: "CARD",
+        token,
+        ...(expectedTotal && { expectedTotal: +expectedTotal }),
+      });
+    } catch (error) {
+      if (!(error instanceof UnavailableError)) throw error;
+      // This request does not queue behind payments, and keeps the order from expiring.
+      await startSession({ id }, { opensWindow: true });
+    }
   }
 }

@@ -6,6 +6,7 @@ import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.order.shop.BottleSizeClient;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.LocalMall;
+import com.winemall.settings.Providers;
 import com.winemall.test.RunningClock;
 import com.winemall.test.ServiceTest;
 import java.lang.annotation.ElementType;
@@ -14,6 +15,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.util.Map;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -47,6 +49,7 @@ public @interface OrderServiceTest {
 
         @Bean
         @Primary
+        @ConditionalOnProperty(name = Providers.PAYMENTS, havingValue = "SIMULATOR")
         InMemoryPaymentProvider rememberingProvider() {
             return new InMemoryPaymentProvider();
         }

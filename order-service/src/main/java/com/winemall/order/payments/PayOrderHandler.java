@@ -24,6 +24,7 @@ import io.github.resilience4j.bulkhead.Bulkhead;
 import io.github.resilience4j.bulkhead.BulkheadRegistry;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class PayOrderHandler {
 
+    /// Bridges the moments in which a queue at the gateway leaves permits of the bulkhead unused.
+    private static final Duration QUEUE_MEMORY = Duration.ofSeconds(30);
+
     private final CheckoutGroupCommitter groupCommitter;
     private final OrderWatcherRegistry watchers;
     private final ResponseTimeoutPolicy timeouts;
@@ -44,6 +48,7 @@ public class PayOrderHandler {
     private final TermsVersionResolver termsVersions;
     private final Clock clock;
     private final Bulkhead bulkhead;
+    private volatile Instant lastQueuedAt = Instant.EPOCH;
 
     PayOrderHandler(
             CheckoutGroupCommitter groupCommitter,
@@ -72,11 +77,14 @@ public class PayOrderHandler {
     }
 
     /// Waits a few seconds for a permit of the bulkhead. When many customers pay at once, the
-    /// payments queue here, before anything has changed. Otherwise each payment would set its order
-    /// to PAYING, find the provider's bulkhead full, and have to set the order back.
+    /// payments queue here, before they start. Otherwise each payment would set its order to PAYING,
+    /// find the provider's bulkhead full, and have to set the order back.
     ///
     /// @param captureWait how long to wait for the capture once the money is authorised
     public Outcome handle(PayOrder command, Duration captureWait) {
+        if (bulkhead.getMetrics().getAvailableConcurrentCalls() == 0) {
+            queue(command);
+        }
         if (!bulkhead.tryAcquirePermission()) {
             return new Outcome.Busy();
         }
@@ -90,6 +98,23 @@ public class PayOrderHandler {
                     .map(attempt -> pay(command, attempt, permit, captureWait))
                     .orElseGet(Outcome.NotFound::new);
         }
+    }
+
+    /// Returns whether payments have lately had to wait for others at this instance.
+    public boolean hasQueue() {
+        return clock.instant().isBefore(lastQueuedAt.plus(QUEUE_MEMORY));
+    }
+
+    /// Protects the order's deadline, which may pass during the wait.
+    private void queue(PayOrder command) {
+        lastQueuedAt = clock.instant();
+        groupCommitter.change(
+                command.orderId(),
+                command.customerId(),
+                it -> {
+                    it.payment().queued();
+                    return it.order();
+                });
     }
 
     /// An API client can pay an order that has had no checkout, and therefore has no terms yet.
@@ -125,6 +150,10 @@ public class PayOrderHandler {
                         order.status() == OrderStatus.NOTPAYED
                                 ? new Outcome.ActionRequired(order, url)
                                 : new Outcome.DeadlinePassed(order);
+                case NotProcessed it when it.equals(NotProcessed.RATE_LIMITED) -> {
+                    lastQueuedAt = clock.instant();
+                    yield new Outcome.Busy();
+                }
                 case NotProcessed _ -> new Outcome.Unavailable(order);
                 case Authorized _, AutoCaptured _ ->
                         new Outcome.Accepted(watch.await(captureWait, order));

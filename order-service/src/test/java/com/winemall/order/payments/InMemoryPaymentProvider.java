@@ -92,7 +92,7 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
     }
 
     @Override
-    public synchronized OpenResponse open(Charge charge) {
+    public synchronized OpenResponse open(Charge charge, PaymentToken token) {
         return new Opened(reference == null ? charge.reference() : reference);
     }
 
@@ -101,6 +101,9 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
         calls.add(charge.key("authorization"));
         if (down || token.value().equals("tok_unavailable")) {
             return new NotProcessed("unavailable");
+        }
+        if (token.value().equals("tok_rate_limited")) {
+            return NotProcessed.RATE_LIMITED;
         }
         var before = authorizations.get(charge.key("authorization"));
         if (before != null) {

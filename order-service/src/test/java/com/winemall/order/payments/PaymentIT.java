@@ -99,7 +99,7 @@ class PaymentIT {
     // Successful payments.
 
     @Test
-    void a_payment_that_gets_no_permit_changes_nothing(@Autowired BulkheadRegistry bulkheads) {
+    void a_payment_that_gets_no_permit_keeps_its_order_beyond_the_deadline(@Autowired BulkheadRegistry bulkheads) {
         var order = shop.paymentRequested();
         var bulkhead = bulkheads.bulkhead("payments");
         var config = bulkhead.getBulkheadConfig();
@@ -116,6 +116,7 @@ class PaymentIT {
             bulkhead.changeConfig(config);
         }
 
+        TestClock.RUNNING.advance(WINDOW);
         shop.pay(order);
 
         assertThat(provider.booksOf(order))
@@ -451,6 +452,21 @@ class PaymentIT {
         unavailable.assertProblem(503, "PAYMENT_UNAVAILABLE");
         assertThat(unavailable.body().toString()).doesNotContainIgnoringCase("money");
         assertThat(status(order)).isEqualTo("NOTPAYED");
+        shop.pay(order);
+    }
+
+    @Test
+    void a_rate_limited_payment_is_to_be_retried_and_keeps_its_order_while_others_queue() {
+        var order = shop.paymentRequested();
+
+        var busy = customer.pay(order, "tok_rate_limited");
+
+        busy.assertProblem(503, "SERVICE_UNAVAILABLE");
+        assertThat(busy.at("/behindOtherPayments").asBoolean()).isTrue();
+        TestClock.RUNNING.advance(WINDOW.plusMinutes(2));
+        customer.pay(shop.paymentRequested(), "tok_rate_limited").expect(503);
+        customer.post(order, "payment-sessions", "{\"opensWindow\":true}").expect(201);
+        TestClock.RUNNING.advance(Duration.ofMinutes(2));
         shop.pay(order);
     }
 

@@ -1,5 +1,6 @@
 package com.winemall.order.payments;
 
+import io.github.resilience4j.bulkhead.BulkheadConfig;
 import io.github.resilience4j.bulkhead.BulkheadRegistry;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
@@ -21,7 +22,7 @@ public final class TestGuard {
                         .build();
         return new ProviderGuard(
                 timeLimit,
-                BulkheadRegistry.ofDefaults(),
+                BulkheadRegistry.of(BulkheadConfig.custom().maxConcurrentCalls(128).build()),
                 CircuitBreakerRegistry.of(breaker),
                 meters);
     }

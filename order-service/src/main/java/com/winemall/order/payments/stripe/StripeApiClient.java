@@ -15,16 +15,33 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.payments.ProviderGuard;
+import com.winemall.order.payments.stripe.StripePacer.Lane;
 import io.github.resilience4j.bulkhead.BulkheadFullException;
 import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
+import io.github.resilience4j.core.IntervalFunction;
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryConfig;
 import java.net.ConnectException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Calls Stripe through its own client library.
 final class StripeApiClient {
 
     private static final int CONNECT_TIMEOUT = 500;
+    private static final int CONFLICT = 409;
+
+    /// Exponential backoff with jitter after a 429, which pacing cannot rule out: other instances
+    /// and programs use the same account.
+    private static final RetryConfig AFTER_RATE_LIMIT =
+            RetryConfig.custom()
+                    .maxAttempts(3)
+                    .intervalFunction(
+                            IntervalFunction.ofExponentialRandomBackoff(Duration.ofMillis(250), 2))
+                    .retryOnException(e -> e.getCause() instanceof RateLimitException)
+                    .build();
 
     static {
         // With telemetry, the client would write a file with an id into the home directory.
@@ -33,6 +50,8 @@ final class StripeApiClient {
 
     private final V1Services stripe;
     private final ProviderGuard guard;
+    private final StripePacer pacer;
+    private final Retry retry = Retry.of("stripe", AFTER_RATE_LIMIT);
 
     StripeApiClient(StripeSettings settings, String secretKey, ProviderGuard guard) {
         this.stripe =
@@ -47,6 +66,7 @@ final class StripeApiClient {
                         .build()
                         .v1();
         this.guard = guard;
+        this.pacer = new StripePacer(settings.endpointRate());
     }
 
     interface Call<T> {
@@ -56,9 +76,9 @@ final class StripeApiClient {
 
     /// @return the PaymentIntent; also if Stripe rejected the request and sent the PaymentIntent
     ///   with its error
-    PaymentIntent intent(Call<PaymentIntent> call) {
+    PaymentIntent intent(Lane lane, Call<PaymentIntent> call) {
         try {
-            return send(call);
+            return send(lane, call);
         } catch (CallFailedException e) {
             if (e.getCause() instanceof StripeException rejection) {
                 var error = rejection.getStripeError();
@@ -71,7 +91,15 @@ final class StripeApiClient {
     }
 
     /// @throws CallFailedException if Stripe rejected the request, or did not respond
-    <T> T send(Call<T> call) {
+    <T> T send(Lane lane, Call<T> call) {
+        return retry.executeSupplier(() -> sendOnce(lane, call));
+    }
+
+    private <T> T sendOnce(Lane lane, Call<T> call) {
+        if (!pacer.awaitTurn(lane)) {
+            throw new CallFailedException(
+                    NotProcessed.RATE_LIMITED, NotProcessed.RATE_LIMITED.reason(), null);
+        }
         try {
             return guard.call(() -> execute(call)).get();
         } catch (BulkheadFullException | CallNotPermittedException e) {
@@ -86,13 +114,20 @@ final class StripeApiClient {
         try {
             var response = call.send(stripe);
             return () -> response;
-        } catch (ApiConnectionException | ApiException e) {
-            throw failure(e);
         } catch (StripeException e) {
+            if (isOutage(e)) {
+                throw failure(e);
+            }
             return () -> {
                 throw failure(e);
             };
         }
+    }
+
+    /// A 409 means that Stripe is still processing a request with the same idempotency key.
+    private static boolean isOutage(StripeException e) {
+        return e instanceof ApiConnectionException
+                || (e instanceof ApiException && !Objects.equals(e.getStatusCode(), CONFLICT));
     }
 
     private CallFailedException failure(StripeException e) {
@@ -102,12 +137,12 @@ final class StripeApiClient {
                     case ApiConnectionException _ when e.getCause() instanceof ConnectException ->
                             new NotProcessed(reason);
                     case ApiConnectionException _, ApiException _ -> new Unknown(reason);
-                    case RateLimitException _ -> new NotProcessed(reason);
+                    case RateLimitException _ -> NotProcessed.RATE_LIMITED;
                     case AuthenticationException _ -> {
                         guard.keyRejected(e.getStatusCode());
                         yield new NotProcessed(reason);
                     }
-                    // Stripe is still processing a request with the same idempotency key.
+                    // An earlier request with this idempotency key had other parameters.
                     case IdempotencyException _ -> new Unknown(reason);
                     default -> new Declined(reason);
                 };
@@ -121,7 +156,7 @@ final class StripeApiClient {
 
         private final transient Authorization authorization;
 
-        CallFailedException(Authorization authorization, String reason, Throwable cause) {
+        CallFailedException(Authorization authorization, String reason, @Nullable Throwable cause) {
             super(reason, cause);
             this.authorization = authorization;
         }
@@ -135,6 +170,19 @@ final class StripeApiClient {
         /// object that test keys created.
         boolean isMissing() {
             return reason().equals("resource_missing");
+        }
+
+        /// Returns whether this is a server error that Stripe has stored under the request's
+        /// idempotency key. Every retry gets it again, for 24 hours.
+        boolean isReplayedServerError() {
+            return getCause() instanceof ApiException e
+                    && e.getStripeError() != null
+                    && e.getStripeError()
+                            .getLastResponse()
+                            .headers()
+                            .firstValue("Idempotent-Replayed")
+                            .filter("true"::equals)
+                            .isPresent();
         }
 
         boolean isKeyRejected() {

@@ -67,7 +67,7 @@ final class StripeEventParser {
             // The customer may have approved the payment at the bank's page and never return to the
             // shop, so the webhook confirms it.
             var approved =
-                    isApproval(event.path("type").asString(""), object)
+                    isApproval(event.path("type").asString(""))
                             ? new PaymentToken(object.path("id").asString(""))
                             : null;
             return orderId(object)
@@ -80,12 +80,10 @@ final class StripeEventParser {
         }
     }
 
-    /// An immediate method succeeds without an authorisation. With manual capture, success only
-    /// reports this service's own capture.
-    private static boolean isApproval(String eventType, JsonNode intent) {
-        return eventType.equals(AUTHORIZED)
-                || (eventType.equals(SUCCEEDED)
-                        && !intent.path("capture_method").asString("").equals("manual"));
+    /// An immediate method succeeds without an authorisation. The success of this service's own
+    /// capture counts too, because an approval of a paid order needs no lookup.
+    private static boolean isApproval(String eventType) {
+        return eventType.equals(AUTHORIZED) || eventType.equals(SUCCEEDED);
     }
 
     /// @param object a PaymentIntent or a charge

@@ -14,6 +14,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentProvider.AmountMismatch;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.ProviderGuard;
+import com.winemall.order.payments.stripe.StripePacer.Lane;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.Providers;
@@ -134,29 +135,33 @@ class StripeProvider implements PaymentProvider {
     }
 
     @Override
-    public OpenResponse open(Charge charge) {
+    public OpenResponse open(Charge charge, PaymentToken token) {
         try {
-            var earlier = charge.reference();
-            return new Opened(
-                    earlier != null && isReused(earlier, charge) ? earlier : create(charge));
+            var earlier =
+                    Optional.ofNullable(charge.reference())
+                            .flatMap(id -> retrieve(Lane.OTHER, id))
+                            .map(intent -> cancelIfOutdated(intent, charge))
+                            .filter(intent -> !intent.getStatus().equals("canceled"))
+                            .orElse(null);
+            if (earlier == null) {
+                return new Opened(create(charge));
+            }
+            return isReturn(token)
+                    ? new Decided(authorization(earlier, charge))
+                    : new Opened(earlier.getId());
         } catch (StripeApiClient.CallFailedException e) {
-            return new NotProcessed(e.reason());
+            return e.authorization() instanceof NotProcessed it ? it : new NotProcessed(e.reason());
         }
     }
 
-    /// Returns whether the PaymentIntent of an earlier attempt is used again. If it has another
-    /// amount, it is cancelled, because the customer may still be approving it at the bank's page,
-    /// or the card may be authorised already.
-    private boolean isReused(String id, Charge charge) {
-        var earlier = retrieve(id).orElse(null);
-        if (earlier == null) {
-            return false;
-        }
+    /// Cancels the PaymentIntent of an earlier attempt if it has another amount, because the
+    /// customer may still be approving it at the bank's page, or the card may be authorised already.
+    private PaymentIntent cancelIfOutdated(PaymentIntent earlier, Charge charge) {
         var isSame =
                 earlier.getAmount() == amountOf(charge) && earlier.getCurrency().equals(currency());
-        return !(isSame && !lacksOfferedMethod(earlier) ? earlier : cancel(id))
-                .getStatus()
-                .equals("canceled");
+        return isSame && !lacksOfferedMethod(earlier)
+                ? earlier
+                : cancel(Lane.OTHER, earlier.getId());
     }
 
     /// Returns whether the merchant has added a method since this PaymentIntent was created. One
@@ -180,7 +185,7 @@ class StripeProvider implements PaymentProvider {
                         .putMetadata(StripeEventParser.ORDER, charge.orderId().toString());
         methods().applyTo(params);
         var key = key(charge.orderId() + "/payment/" + charge.attempt());
-        return client.send(stripe -> stripe.paymentIntents().create(params.build(), key)).getId();
+        return client.send(Lane.CREATE, stripe -> stripe.paymentIntents().create(params.build(), key)).getId();
     }
 
     /// @param token a payment method of the customer's browser; or the id of a PaymentIntent, if
@@ -188,26 +193,46 @@ class StripeProvider implements PaymentProvider {
     @Override
     public Authorization authorize(Charge charge, PaymentToken token) {
         try {
-            var id = idOf(charge);
-            var intent =
-                    token.value().startsWith("pi_")
-                            ? client.send(stripe -> stripe.paymentIntents().retrieve(id))
-                            : confirm(id, charge, token.value());
-            if (intent.getAmount() == amountOf(charge)) {
-                return authorization(intent);
-            }
-            return switch (intent.getStatus()) {
-                case "succeeded" -> new AmountMismatch();
-                // The bank may still take the earlier total, so the customer must not pay again.
-                case "processing" -> Unknown.PROCESSING;
-                default -> new Rejected(AmountMismatch.REASON);
-            };
+            var intent = isReturn(token) ? current(charge) : confirm(charge, token.value());
+            return authorization(intent, charge);
         } catch (StripeApiClient.CallFailedException e) {
-            return e.authorization();
+            return e.isReplayedServerError() ? afterServerError(charge) : e.authorization();
         }
     }
 
-    private PaymentIntent confirm(String id, Charge charge, String paymentMethod) {
+    private static boolean isReturn(PaymentToken token) {
+        return token.value().startsWith("pi_");
+    }
+
+    private PaymentIntent current(Charge charge) {
+        return client.send(Lane.OTHER, stripe -> stripe.paymentIntents().retrieve(idOf(charge)));
+    }
+
+    /// Ends an attempt that no retry can complete, unless it has had an effect. Stripe may still
+    /// recover it, but the next attempt uses the same PaymentIntent, which can be paid only once.
+    private Authorization afterServerError(Charge charge) {
+        try {
+            var result = authorization(current(charge), charge);
+            return result instanceof Declined ? new NotProcessed("server error") : result;
+        } catch (StripeApiClient.CallFailedException e) {
+            return new Unknown(e.reason());
+        }
+    }
+
+    private Authorization authorization(PaymentIntent intent, Charge charge) {
+        if (intent.getAmount() == amountOf(charge)) {
+            return authorization(intent);
+        }
+        return switch (intent.getStatus()) {
+            case "succeeded" -> new AmountMismatch();
+            // The bank may still take the earlier total, so the customer must not pay again.
+            case "processing" -> Unknown.PROCESSING;
+            default -> new Rejected(AmountMismatch.REASON);
+        };
+    }
+
+    private PaymentIntent confirm(Charge charge, String paymentMethod) {
+        var id = idOf(charge);
         var confirmation =
                 PaymentIntentConfirmParams.builder()
                         .setPaymentMethod(paymentMethod)
@@ -216,7 +241,7 @@ class StripeProvider implements PaymentProvider {
         // Without the key, a retry would send a declined card to the bank again, or restart 3-D
         // Secure. Capturing and cancelling need none, because an intent allows each only once.
         var key = key(id + "/confirm/" + charge.attempt());
-        return client.intent(stripe -> stripe.paymentIntents().confirm(id, confirmation, key));
+        return client.intent(Lane.CONFIRM, stripe -> stripe.paymentIntents().confirm(id, confirmation, key));
     }
 
     private static Authorization authorization(PaymentIntent intent) {
@@ -245,7 +270,7 @@ class StripeProvider implements PaymentProvider {
     public Capture capture(Charge charge) {
         try {
             var id = idOf(charge);
-            var intent = client.intent(stripe -> stripe.paymentIntents().capture(id));
+            var intent = client.intent(Lane.CAPTURE, stripe -> stripe.paymentIntents().capture(id));
             return switch (intent.getStatus()) {
                 case "succeeded" -> new Captured();
                 case "canceled" -> new CaptureRejected("the authorisation has ended");
@@ -264,7 +289,7 @@ class StripeProvider implements PaymentProvider {
             return new Voided();
         }
         try {
-            var intent = cancel(charge.reference());
+            var intent = cancel(Lane.BACKGROUND, charge.reference());
             return switch (intent.getStatus()) {
                 case "canceled" -> new Voided();
                 case "succeeded" -> new AlreadyCaptured();
@@ -275,8 +300,8 @@ class StripeProvider implements PaymentProvider {
         }
     }
 
-    private PaymentIntent cancel(String id) {
-        return client.intent(stripe -> stripe.paymentIntents().cancel(id));
+    private PaymentIntent cancel(Lane lane, String id) {
+        return client.intent(lane, stripe -> stripe.paymentIntents().cancel(id));
     }
 
     @Override
@@ -291,7 +316,7 @@ class StripeProvider implements PaymentProvider {
         var key = key(charge.orderId() + "/refund/" + request.name());
         try {
             return StripeResponseMapper.refundResponse(
-                    client.send(stripe -> stripe.refunds().create(params, key)));
+                    client.send(Lane.BACKGROUND, stripe -> stripe.refunds().create(params, key)));
         } catch (StripeApiClient.CallFailedException e) {
             if (!(e.authorization() instanceof Declined)) {
                 return new Unknown(e.reason());
@@ -309,7 +334,7 @@ class StripeProvider implements PaymentProvider {
     public IntentLookup find(Charge charge) {
         try {
             return Optional.ofNullable(charge.reference())
-                    .flatMap(this::retrieve)
+                    .flatMap(id -> retrieve(Lane.BACKGROUND, id))
                     .map(intent -> StripeResponseMapper.intent(intent, disputesOf(intent)))
                     .orElseGet(IntentNotFound::new);
         } catch (StripeApiClient.CallFailedException e) {
@@ -322,7 +347,7 @@ class StripeProvider implements PaymentProvider {
         try {
             return new CardFound(
                     Optional.ofNullable(charge.reference())
-                            .flatMap(this::retrieve)
+                            .flatMap(id -> retrieve(Lane.BACKGROUND, id))
                             .map(PaymentIntent::getLatestChargeObject)
                             .map(paid -> paid.getPaymentMethodDetails())
                             .map(StripeResponseMapper::fingerprint)
@@ -338,7 +363,7 @@ class StripeProvider implements PaymentProvider {
             return List.of();
         }
         var params = DisputeListParams.builder().setPaymentIntent(intent.getId()).build();
-        return client.send(stripe -> stripe.disputes().list(params)).getData();
+        return client.send(Lane.BACKGROUND, stripe -> stripe.disputes().list(params)).getData();
     }
 
     private static String idOf(Charge charge) {
@@ -346,11 +371,11 @@ class StripeProvider implements PaymentProvider {
     }
 
     /// @return empty if Stripe does not know it under our keys
-    private Optional<PaymentIntent> retrieve(String id) {
+    private Optional<PaymentIntent> retrieve(Lane lane, String id) {
         var params =
                 PaymentIntentRetrieveParams.builder().addExpand("latest_charge.refunds").build();
         try {
-            return Optional.of(client.send(stripe -> stripe.paymentIntents().retrieve(id, params)));
+            return Optional.of(client.send(lane, stripe -> stripe.paymentIntents().retrieve(id, params)));
         } catch (StripeApiClient.CallFailedException e) {
             if (e.isMissing()) {
                 return Optional.empty();
@@ -378,7 +403,7 @@ class StripeProvider implements PaymentProvider {
                         .setStartingAfter(cursor)
                         .build();
         try {
-            var events = client.send(stripe -> stripe.events().list(params));
+            var events = client.send(Lane.BACKGROUND, stripe -> stripe.events().list(params));
             var entries =
                     events.getData().stream()
                             .map(event -> event.getDataObjectDeserializer().getRawJson())
@@ -398,7 +423,7 @@ class StripeProvider implements PaymentProvider {
 
     private ProviderWebhook aboutIntent(String id) {
         try {
-            return retrieve(id)
+            return retrieve(Lane.BACKGROUND, id)
                     .flatMap(intent ->
                             StripeEventParser.orderId(
                                     intent.getMetadata().getOrDefault(StripeEventParser.ORDER, "")))

@@ -18,6 +18,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentPage;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.orders.core.rules.OrderSettings;
+import com.winemall.order.orders.core.rules.PaymentRules;
 import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.NewFulfilment;
 import com.winemall.order.orders.web.OrderProblem;
@@ -142,7 +143,7 @@ class PaymentController {
                                 it -> {
                                     var rejection = it.payment().checkOut(fulfilment, terms, age);
                                     if (opensWindow && rejection.isEmpty()) {
-                                        it.payment().providerPopupOpened();
+                                        markInProgress(it.payment());
                                     }
                                     return new CheckedOut(it.order(), rejection.orElse(null));
                                 })
@@ -158,6 +159,15 @@ class PaymentController {
                     new PaymentSession(url, charge.amount(), parameters);
             case NotProcessed _ -> throw OrderProblem.of(new Outcome.Unavailable(order));
         };
+    }
+
+    /// A payment that waits at the gateway has not reached this service, so its browser reports it.
+    private void markInProgress(PaymentRules payment) {
+        if (payHandler.hasQueue()) {
+            payment.queued();
+        } else {
+            payment.providerPopupOpened();
+        }
     }
 
     private @Nullable Fulfilment resolve(@Nullable NewFulfilment fulfilment) {
@@ -194,7 +204,8 @@ class PaymentController {
                       address.
                     - `PAYMENTS_NOT_SET_UP`: no payment provider is configured.
                     - `SERVICE_UNAVAILABLE`: includes `behindOtherPayments: true` if the request
-                      queued behind other payments for 5 s, or another order in its box is `PAYING`.
+                      queued behind other payments for 5 s, the provider's rate limit is used
+                      up, or another order in its box is `PAYING`. Retry with the same token.
                     """)
     @RolesAllowed("CUSTOMER")
     @CustomerAction
@@ -297,8 +308,8 @@ class PaymentController {
     ///   created without a checkout
     /// @param confirmedAge the minimum age that the customer confirmed, in years
     /// @param fulfilment a pick-up or delivery choice to save in the same request
-    /// @param opensWindow true if the customer is opening the provider's payment window now. The
-    ///   payment then counts as in progress, and the order gets a grace period at its deadline
+    /// @param opensWindow true if the customer is opening the provider's payment window now, or
+    ///   has submitted a payment that may have to queue. The payment then counts as in progress, and the order gets a grace period at its deadline
     record Start(
             @Nullable @Size(min = 1, max = 40) String termsVersion,
             @Nullable @Min(18) @Max(25) Integer confirmedAge,

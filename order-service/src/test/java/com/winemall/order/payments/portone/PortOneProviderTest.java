@@ -375,6 +375,18 @@ class PortOneProviderTest {
         assertThat(body.getCursor()).isEqualTo("cursor-0");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"items", "paymentEvent", "paymentId", "cursor"})
+    void a_ledger_in_another_format_is_unavailable_and_not_empty(String renamedField) {
+        portOne.respond(
+                "GET /payment-events-by-cursor",
+                200,
+                events(event("PAID", ID, 55_000)).replace('"' + renamedField + '"', "\"other\""));
+
+        assertThatThrownBy(() -> provider.ledger(Instant.EPOCH, Instant.EPOCH, null))
+                .isInstanceOf(PaymentProvider.LedgerUnavailableException.class);
+    }
+
     @Test
     void webhooks_are_accepted_if_portones_own_client_would() throws Exception {
         // Its client reads the system's clock.

@@ -70,7 +70,7 @@ class StripeContractTest {
 
     StripeContractTest() throws IOException {
         var key = System.getenv(KEY_VARIABLE);
-        stub = new StripeStub();
+        stub = new StripeStub(Duration.ZERO);
         var url = key == null ? stub.url() : Stripe.LIVE_API_BASE;
         var secretKey = key == null ? "sk_test_stub" : key;
         stripe = provider(url, secretKey);
@@ -227,7 +227,7 @@ class StripeContractTest {
 
     private Charge open(int attempt, @Nullable String earlier) {
         var charge = new Charge(order, TOTAL, attempt, earlier);
-        return charge.withReference(expect(Opened.class, stripe.open(charge)).reference());
+        return charge.withReference(expect(Opened.class, stripe.open(charge, new PaymentToken(ACCEPTED_CARD))).reference());
     }
 
     private Authorization pay(Charge charge, String card) {
@@ -252,7 +252,7 @@ class StripeContractTest {
         }
         return new StripeProvider(
                 new StripeSettings(
-                        url, new Secret(key), new Secret("whsec_unused"), "pk_test_unused"),
+                        url, new Secret(key), new Secret("whsec_unused"), "pk_test_unused", 25),
                 new ShopUrl("https://example.com"),
                 () -> shop,
                 () -> MODE,

@@ -95,7 +95,7 @@ class StripeProviderTest {
     void our_amount_is_authorised_and_captured_later() {
         stripe.respond(CONFIRM, 200, intent("requires_capture", ""));
 
-        assertThat(provider.open(UNOPENED)).isEqualTo(new Opened("pi_1"));
+        assertThat(provider.open(UNOPENED, CARD)).isEqualTo(new Opened("pi_1"));
         assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new Authorized("pi_1"));
 
         var created = stripe.requests().getFirst();
@@ -117,7 +117,7 @@ class StripeProviderTest {
         offer(OnlineMethod.CARD, OnlineMethod.PAYPAL, OnlineMethod.IDEAL);
 
         var page = (PaymentPage) provider.begin(UNOPENED, URI.create("https://shop.example"));
-        provider.open(UNOPENED);
+        provider.open(UNOPENED, CARD);
 
         // iDEAL cannot charge won.
         assertThat(page.parameters())
@@ -134,7 +134,7 @@ class StripeProviderTest {
         var inEuros = provider("pk_live_1", new PaymentMode("EUR", false));
 
         var page = (PaymentPage) inEuros.begin(UNOPENED, URI.create("https://shop.example"));
-        inEuros.open(UNOPENED);
+        inEuros.open(UNOPENED, CARD);
 
         assertThat(page.parameters())
                 .containsEntry("paymentMethodTypes", "card,paypal,klarna,ideal")
@@ -157,7 +157,7 @@ class StripeProviderTest {
                 intent("requires_payment_method", "\"allowed_payment_method_types\": [\"card\"],"));
         stripe.respond(CANCEL, 200, intent("canceled", ""));
 
-        provider.open(CHARGE);
+        provider.open(CHARGE, CARD);
 
         assertThat(stripe.requests())
                 .extracting(ScriptedServer.Request::line)
@@ -165,14 +165,11 @@ class StripeProviderTest {
     }
 
     @Test
-    void success_is_an_approval_unless_it_reports_our_own_capture() throws Exception {
+    void success_is_an_approval_so_that_a_paid_order_needs_no_lookup() throws Exception {
         var captured = event("payment_intent.succeeded", intent("succeeded", ""));
-        var immediate = captured.replace("manual", "automatic");
 
-        assertThat(provider.parseWebhook(signed(immediate), immediate.getBytes(UTF_8)))
-                .isEqualTo(new PaymentUpdated(ORDER, new PaymentToken("pi_1")));
         assertThat(provider.parseWebhook(signed(captured), captured.getBytes(UTF_8)))
-                .isEqualTo(new PaymentUpdated(ORDER, null));
+                .isEqualTo(new PaymentUpdated(ORDER, new PaymentToken("pi_1")));
     }
 
     @Test
@@ -276,6 +273,36 @@ class StripeProviderTest {
     }
 
     @Test
+    void a_request_that_is_still_in_flight_does_not_count_against_stripe() {
+        stripe.respond(CONFIRM, 409, error("idempotency_key_in_use", "null"));
+
+        var responses = IntStream.range(0, 30).mapToObj(_ -> provider.authorize(CHARGE, CARD));
+
+        assertThat(responses).containsOnly(new Unknown("idempotency_key_in_use"));
+    }
+
+    @Test
+    void a_rate_limited_confirmation_is_retried_with_its_idempotency_key() {
+        stripe.respond(CONFIRM, 429, error("rate_limit", "null"));
+        stripe.respond(CONFIRM, 200, intent("requires_capture", ""));
+
+        assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new Authorized("pi_1"));
+
+        assertThat(stripe.requests())
+                .extracting(request -> request.header("Idempotency-Key"))
+                .containsExactly("pi_1/confirm/2", "pi_1/confirm/2");
+    }
+
+    @Test
+    void a_lasting_rate_limit_differs_from_an_outage() {
+        stripe.respond(CONFIRM, 429, error("rate_limit", "null"));
+        stripe.respond(LOOKUP, 429, error("lock_timeout", "null"));
+
+        assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(NotProcessed.RATE_LIMITED);
+        assertThat(provider.open(CHARGE, CARD)).isEqualTo(NotProcessed.RATE_LIMITED);
+    }
+
+    @Test
     void a_second_window_does_not_pay_twice() {
         stripe.respond(
                 CONFIRM,
@@ -360,7 +387,7 @@ class StripeProviderTest {
                         .replace("krw", code));
 
         var page = (PaymentPage) abroad.begin(charge, URI.create("https://shop.example"));
-        abroad.open(charge);
+        abroad.open(charge, CARD);
 
         assertThat(page.parameters())
                 .containsEntry("amount", "" + stripeAmount)
@@ -388,7 +415,7 @@ class StripeProviderTest {
     void another_attempt_uses_the_same_payment_intent() {
         stripe.respond(LOOKUP, 200, intent("requires_action", ""));
 
-        assertThat(provider.open(CHARGE)).isEqualTo(new Opened("pi_1"));
+        assertThat(provider.open(CHARGE, CARD)).isEqualTo(new Opened("pi_1"));
 
         assertThat(stripe.requests())
                 .extracting(ScriptedServer.Request::line)
@@ -403,8 +430,8 @@ class StripeProviderTest {
         stripe.respond(CANCEL, 200, intent("canceled", ""));
         var moreExpensive = new Charge(ORDER, 58_000, 3, "pi_1");
 
-        assertThat(provider.open(moreExpensive)).isInstanceOf(NotProcessed.class);
-        assertThat(provider.open(moreExpensive)).isInstanceOf(Opened.class);
+        assertThat(provider.open(moreExpensive, CARD)).isInstanceOf(NotProcessed.class);
+        assertThat(provider.open(moreExpensive, CARD)).isInstanceOf(Opened.class);
 
         assertThat(stripe.requests())
                 .extracting(ScriptedServer.Request::line)
@@ -674,7 +701,7 @@ class StripeProviderTest {
             @Nullable String publishableKey, Duration timeLimit, PaymentMode mode) {
         var settings =
                 new StripeSettings(
-                        stripe.url(), new Secret("sk_live_1"), new Secret(SECRET), publishableKey);
+                        stripe.url(), new Secret("sk_live_1"), new Secret(SECRET), publishableKey, 1_000);
         return new StripeProvider(
                 settings,
                 new ShopUrl("https://shop.example"),

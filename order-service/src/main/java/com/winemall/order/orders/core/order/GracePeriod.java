@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The one grace period that an order gets if a payment is in progress at its deadline (ADR 110).
+/// The grace period that an order gets if a payment is in progress at its deadline (ADR 110).
 public final class GracePeriod {
 
     public static final Duration LENGTH = Duration.ofMinutes(3);
@@ -31,7 +31,7 @@ public final class GracePeriod {
         order.revision().editProgress(Change.INTERNAL).isCustomerAtProvider = isCustomerAtProvider;
     }
 
-    /// Returns null until the grace period starts. It is never cleared, which prevents a renewal.
+    /// Returns null until the grace period starts. It is never cleared, which prevents a second one.
     public @Nullable Instant endsAt() {
         return state.graceEndsAt;
     }
@@ -53,6 +53,12 @@ public final class GracePeriod {
         if (isAvailable()) {
             order.revision().edit().graceEndsAt = deadline().plus(LENGTH);
         }
+    }
+
+    /// Lets the grace period count from now.
+    @Internal
+    public void restart(Instant now) {
+        order.revision().edit().graceEndsAt = now.plus(LENGTH);
     }
 
     /// Ends the grace period at the current deadline, because the stock is no longer held.

@@ -9,6 +9,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Authorization;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.AwaitingStockCommit;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
+import com.winemall.order.orders.core.provider.PaymentProvider.Decided;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.DuplicatePaymentFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
@@ -48,9 +49,10 @@ public record PaymentSteps(
 
     private Authorization authorize(Payment payment) {
         var token = Objects.requireNonNull(payment.token());
-        return switch (provider.open(payment.charge())) {
+        return switch (provider.open(payment.charge(), token)) {
             case Opened(var reference) ->
                     sendAuthorization(payment, payment.charge().withReference(reference), token);
+            case Decided(var result) -> result;
             case NotProcessed notProcessed -> notProcessed;
         };
     }
@@ -153,9 +155,14 @@ public record PaymentSteps(
     /// delayed original. The original may still succeed after the retry returns [NotProcessed]. The
     /// next attempt then finds that authorisation, or it is voided when the order ends.
     private Authorization retryAuthorization(Payment payment) {
-        return !payment.isStatusCheckOnly() && clock.instant().isBefore(payment.authorizeUntil())
-                ? authorize(payment)
-                : new NotProcessed("the deadline passed before the provider received the payment");
+        if (payment.isStatusCheckOnly() || !clock.instant().isBefore(payment.authorizeUntil())) {
+            return new NotProcessed("the deadline passed before the provider received the payment");
+        }
+        var response = authorize(payment);
+        // The customer's browser may no longer be waiting, so only this service can retry.
+        return response.equals(NotProcessed.RATE_LIMITED)
+                ? new Unknown(NotProcessed.RATE_LIMITED.reason())
+                : response;
     }
 
     private ProviderResponse capture(Payment payment) {

@@ -38,7 +38,7 @@ public interface PaymentProvider {
     /// Creates the provider's record of an attempt, for providers that choose the id themselves.
     /// The caller stores that id before it calls [#authorize], so no money is ever reserved under
     /// an id that is lost. The record of an earlier attempt is either reused or closed.
-    default OpenResponse open(Charge charge) {
+    default OpenResponse open(Charge charge, PaymentToken token) {
         return new Opened(charge.reference());
     }
 
@@ -141,6 +141,9 @@ public interface PaymentProvider {
     /// @param reference the provider's own id of the payment; null if it has none yet
     record Opened(@Nullable String reference) implements OpenResponse {}
 
+    /// The customer has returned from the provider's page, and the reused record has the result.
+    record Decided(Authorization result) implements OpenResponse {}
+
     /// @param reference the provider's own id of the payment
     record Authorized(@Nullable String reference) implements Authorization {}
 
@@ -172,7 +175,11 @@ public interface PaymentProvider {
     /// The request had no effect: the provider was unreachable or reported itself unavailable. This
     /// says nothing about earlier requests, or about what the customer did in the provider's
     /// window.
-    record NotProcessed(String reason) implements Authorization, BeginResponse, OpenResponse {}
+    record NotProcessed(String reason) implements Authorization, BeginResponse, OpenResponse {
+
+        /// The provider is up, but other payments have used its rate limit.
+        public static final NotProcessed RATE_LIMITED = new NotProcessed("rate limited");
+    }
 
     /// The lease of an authorised payment has expired before the saga committed the stock.
     record AwaitingStockCommit() implements ProviderResponse {}

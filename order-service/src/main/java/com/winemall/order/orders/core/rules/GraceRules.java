@@ -1,12 +1,16 @@
 package com.winemall.order.orders.core.rules;
 
 import com.winemall.order.orders.core.order.Order;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 
 /// Protects a payment that is in progress at the deadline: first with the order's grace period, and
 /// then with a final lookup at the provider (ADR 110).
 record GraceRules(Order order, OrderBatch batch) {
+
+    /// Longer than the storefront takes to report again that a payment is still waiting.
+    private static final Duration LEFT_WHILE_WAITING_MIN = Duration.ofMinutes(2);
 
     /// Handles the timer of an overdue, unpaid order.
     ///
@@ -30,6 +34,17 @@ record GraceRules(Order order, OrderBatch batch) {
         }
         order.grace().start();
         if (isPayable()) {
+            new ExtensionRules(order, batch).grantAtLeast(order.grace().payableUntil());
+        }
+    }
+
+    /// Keeps the order payable while its payment waits for those of other customers. The payment
+    /// counts as in progress, and a grace period that is running out begins again.
+    void coverWait() {
+        order.grace().setCustomerAtProvider(true);
+        if (order.offlinePayment() == null
+                && order.grace().payableUntil().isBefore(batch.now.plus(LEFT_WHILE_WAITING_MIN))) {
+            order.grace().restart(batch.now);
             new ExtensionRules(order, batch).grantAtLeast(order.grace().payableUntil());
         }
     }

@@ -105,6 +105,13 @@ public record PaymentRules(Order order, OrderBatch batch) {
         }
     }
 
+    /// Records that the customer's payment has to wait for those of others.
+    public void queued() {
+        if (rejection(order, batch.settings.fulfilment(), batch.now).isEmpty()) {
+            new GraceRules(order, batch).coverWait();
+        }
+    }
+
     Optional<Rejection> checkoutRejection(@Nullable Fulfilment requested) {
         return rejection(order, batch.settings.fulfilment(), batch.now)
                 .filter(it -> requested == null || !(it instanceof Outcome.AddressMissing))
@@ -209,7 +216,12 @@ public record PaymentRules(Order order, OrderBatch batch) {
                 order.grace().setCustomerAtProvider(false);
                 end(CancelReason.AMOUNT_MISMATCH, AmountMismatch.REASON);
             }
-            case NotProcessed(var reason) -> failed(payment, reason);
+            case NotProcessed(var reason) -> {
+                if (response.equals(NotProcessed.RATE_LIMITED)) {
+                    new GraceRules(order, batch).coverWait();
+                }
+                failed(payment, reason);
+            }
             case ActionRequired _ -> {
                 order.grace().setCustomerAtProvider(true);
                 failed(payment, "the customer has to act at the provider's page");

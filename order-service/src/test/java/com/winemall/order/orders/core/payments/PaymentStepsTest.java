@@ -66,6 +66,14 @@ class PaymentStepsTest {
     }
 
     @Test
+    void a_rate_limit_ends_an_attempt_only_while_the_customer_can_retry_it() {
+        var payment = start("tok_rate_limited");
+
+        assertThat(steps().authorizeOrRecover(payment)).isEqualTo(NotProcessed.RATE_LIMITED);
+        assertThat(steps().next(payment)).isInstanceOf(Unknown.class);
+    }
+
+    @Test
     void an_attempt_is_not_declined_if_an_earlier_one_has_paid() {
         it.afterResponse(steps().authorizeOrRecover(start("tok_declined")));
         provider.chargeLate(ID, TOTAL);

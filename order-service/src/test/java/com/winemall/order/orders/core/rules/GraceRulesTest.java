@@ -112,6 +112,32 @@ class GraceRulesTest {
     }
 
     @Test
+    void a_payment_that_waits_for_others_gets_the_grace_period() {
+        var queued = anOrder().paymentRequested().then(it -> it.payment().queued());
+        var rateLimited = anOrder().paying().at(DUE).afterResponse(NotProcessed.RATE_LIMITED);
+
+        assertThat(List.of(queued, rateLimited))
+                .map(it -> held(it.due()).order.paymentDueAt())
+                .containsOnly(END);
+    }
+
+    @Test
+    void the_grace_period_begins_again_while_the_payment_waits_for_others() {
+        var it = held(inWindow().due()).at(END.minusSeconds(1));
+
+        it.then(locked -> locked.payment().queued());
+
+        assertThat(held(it).order.paymentDueAt()).isEqualTo(END.plusSeconds(179));
+        assertThat(it.at(END.plusSeconds(178)).paid().order.status())
+                .isEqualTo(OrderStatus.PREPARING);
+    }
+
+    @Test
+    void a_payment_that_joins_the_queue_too_late_gets_no_time() {
+        anOrder().paymentRequested().at(DUE).then(it -> it.payment().queued()).assertUnchanged();
+    }
+
+    @Test
     void the_grace_period_ends_if_the_stock_is_no_longer_held() {
         var it = inWindow().due();
         var rejection = new HoldNotExtended(it.batch.commands().getFirst().commandId(), ID);
