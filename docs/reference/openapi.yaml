@@ -6607,7 +6607,7 @@ paths:
         - `TOTAL_INCREASED`: the total exceeds `expectedTotal`. Nothing is changed.
         - `FULFILMENT_MISSING`: the shop offers only delivery, and the order has no address.
         - `PAYMENTS_NOT_SET_UP`: no payment provider is configured.
-        - `SERVICE_UNAVAILABLE`: includes `behindOtherPayments: true` if the request queued behind other payments for 5 s, or another order in its box is `PAYING`.
+        - `SERVICE_UNAVAILABLE`: includes `behindOtherPayments: true` if the request queued behind other payments for 5 s, the provider's rate limit is used up, or another order in its box is `PAYING`. Retry with the same token.
 
         **Roles:** `CUSTOMER`.
 
@@ -7048,7 +7048,7 @@ paths:
       - ADMIN
     post:
       description: |-
-        Refunds items or an amount. The new refund is `PENDING` or `REFUNDED`. Fails with `NOT_REFUNDABLE` if the order is unpaid or its payment is disputed.
+        Refunds items or an amount. The new refund is `PENDING` or `REFUNDED`. Fails with `NOT_REFUNDABLE` if the order is unpaid or its payment has a dispute that is not `refundable`.
 
         Without `amount`, the refund is the cost of `lines`, plus delivery if they are the last items in their box. Without `lines`, it reduces the price of the wine `forProductId`, of delivery (`forDelivery: true`), or otherwise of the whole order. That reduction stays with the items kept, so it lowers a later refund only if they cost less than the reduction.
 
@@ -25840,6 +25840,10 @@ components:
         reason:
           type: string
           description: The reason reported by the provider.
+        refundable:
+          type: boolean
+          description: "Whether the provider still accepts refunds, as during an inquiry.\
+            \ Refunding the disputed amount then prevents a chargeback."
         respondBy:
           type: string
           format: date-time
@@ -25859,6 +25863,7 @@ components:
       - openedAt
       - orderId
       - reason
+      - refundable
       - status
     Offenders:
       type: object
@@ -29359,6 +29364,10 @@ components:
           - NOT_SET_UP
           - KEY_REJECTED
           - NO_RESPONSE
+        webhookReceived:
+          type: boolean
+          description: Whether a correctly signed webhook has arrived; only for a
+            payment provider that works.
       required:
       - provider
       - state
@@ -31805,8 +31814,9 @@ components:
         opensWindow:
           type: boolean
           description: "True if the customer is opening the provider's payment window\
-            \ now. The payment then counts as in progress, and the order gets a grace\
-            \ period at its deadline."
+            \ now, or has submitted a payment that may have to queue. The payment\
+            \ then counts as in progress, and the order gets a grace period at its\
+            \ deadline."
         termsVersion:
           type: string
           description: "The version of the terms of sale shown to the customer, for\

@@ -2990,6 +2990,7 @@ export interface components {
             openedAt: string;
             orderId: string;
             reason: string;
+            refundable: boolean;
             respondBy?: string;
             status: "OPEN" | "LOST" | "CLOSED";
         };
@@ -3780,6 +3781,7 @@ export interface components {
             detail?: string;
             provider: string;
             state: "WORKS" | "NOT_SET_UP" | "KEY_REJECTED" | "NO_RESPONSE";
+            webhookReceived?: boolean;
         };
         QuoteView: {
             deliveryCostAdded: number;

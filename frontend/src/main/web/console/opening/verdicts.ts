@@ -106,11 +106,16 @@ export function ageCheck({ gaps, settings }: Checklist, agency: Loaded<ProviderS
  */
 function ofProvider(status: Loaded<ProviderStatus>, notSetUp: string, prefix: string): Verdict {
   if (!status.data) return checking(status);
-  const { provider, state, detail = "" } = status.data;
+  const { provider, state, detail = "", webhookReceived } = status.data;
   const names: Record<string, string> = words.providers;
   const name = names[provider] ?? provider;
   switch (state) {
     case "WORKS":
+      if (webhookReceived === false && provider !== "SIMULATOR") {
+        return toDo(
+          words.noWebhook({ name, url: `${location.origin}/api/payments/notifications` }),
+        );
+      }
       return done(
         words.providerWorks({ name }),
         provider === "SIMULATOR" && words.simulated({ isTrial: shop.trial }),

@@ -12,6 +12,7 @@ import { Action, MoreActions } from "../Action";
 import { CustomerMessage, Reason } from "../Board";
 import { benchOf } from "../packing/orders";
 import { has, mayCall } from "../staff";
+import { useIsInquiry } from "./Disputes";
 import { text } from "../text";
 import { TextArea } from "../../common/TextArea";
 import { instantOf, minuteOf } from "../timeInput";
@@ -38,6 +39,7 @@ type Props = {
 
 /** The actions that staff can take on an order once the saga has decided it. */
 export function OrderActions({ order, withdrawals, reload, children }: Props) {
+  const isInquiry = useIsInquiry(order);
   const post = async (...step: Step) => {
     await takeStep(order.id, ...step);
     await reload();
@@ -259,7 +261,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
         )}
         {mayCall("POST /api/orders/{id}/refunds") &&
           PAID.includes(order.status) &&
-          order.hold !== "DISPUTE" &&
+          (order.hold !== "DISPUTE" || isInquiry) &&
           order.hold !== "IN_DOUBT" && (
             <RefundForm order={order} withdrawals={withdrawals} reload={reload} />
           )}

@@ -27,7 +27,7 @@ export const PaymentsPage = () => (
       columns={[
         { title: text.order, cell: ({ orderId }) => <OrderLink id={orderId} /> },
         { title: text.reason, cell: ({ reason }) => text.disputeReason({ reason }) },
-        { title: text.evidenceBy, cell: deadlineOf },
+        { title: text.respondBy, cell: deadlineOf },
         { title: text.total, cell: ({ amount }) => money(amount), isAmount: true },
       ]}
       none={text.noDisputes}

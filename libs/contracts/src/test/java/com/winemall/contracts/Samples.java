@@ -531,11 +531,11 @@ final class Samples {
         add(
                 Topics.ORDER_EVENTS,
                 new RefundFailed(ORDER, 9, 939_000, "expired_or_canceled_card", true, AT));
-        add(Topics.ORDER_EVENTS, new PaymentDisputed(ORDER, 9, 939_000, "fraudulent", AT, AT));
+        add(Topics.ORDER_EVENTS, new PaymentDisputed(ORDER, 9, 939_000, "fraudulent", AT, AT, true));
         add(
                 Topics.ORDER_EVENTS,
                 "bare",
-                new PaymentDisputed(ORDER, 9, 939_000, "fraudulent", null, AT));
+                new PaymentDisputed(ORDER, 9, 939_000, "fraudulent", null, AT, null));
 
         add(
                 Topics.ORDER_NOTICES,

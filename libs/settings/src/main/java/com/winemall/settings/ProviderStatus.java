@@ -7,7 +7,14 @@ import org.jspecify.annotations.Nullable;
 /// @param provider the provider name, such as `STRIPE`
 /// @param state the test result
 /// @param detail the provider's error code, or the kind of network failure
-public record ProviderStatus(String provider, State state, @Nullable String detail) {
+/// @param webhookReceived whether a correctly signed webhook has arrived; only for a payment
+///   provider that works
+public record ProviderStatus(
+        String provider, State state, @Nullable String detail, @Nullable Boolean webhookReceived) {
+
+    public ProviderStatus(String provider, State state, @Nullable String detail) {
+        this(provider, state, detail, null);
+    }
 
     public enum State {
         WORKS,

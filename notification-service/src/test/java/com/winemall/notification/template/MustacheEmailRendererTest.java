@@ -671,14 +671,17 @@ class MustacheEmailRendererTest {
     @Test
     void the_merchant_reads_of_a_dispute_with_its_deadline_and_of_a_failed_refund() {
         var amount = new Amount(170_000);
-        var disputed = new StaffEmail.PaymentDisputed(ORDER, amount, "fraudulent", DUE);
+        var disputed = new StaffEmail.PaymentDisputed(ORDER, amount, "fraudulent", DUE, false);
         var failed = new StaffEmail.RefundFailed(ORDER, amount, "declined");
 
         assertThat(write(disputed, JANE).text())
                 .contains("₩170,000", "14:05", "/console/orders/" + ORDER);
         assertThat(write(disputed, HANEUL).html()).contains("170,000원", "14:05");
-        assertThat(write(new StaffEmail.PaymentDisputed(ORDER, amount, "", null), JANE).text())
+        assertThat(write(new StaffEmail.PaymentDisputed(ORDER, amount, "", null, null), JANE).text())
                 .contains("Ask the payment provider");
+        assertThat(write(new StaffEmail.PaymentDisputed(ORDER, amount, "", DUE, true), JANE).text())
+                .contains("refund the disputed amount", "14:05")
+                .doesNotContain("cannot be shipped or refunded");
         assertThat(write(failed, JANE).subject()).contains("A refund of ₩170,000 has failed");
         assertThat(write(failed, HANEUL).text()).contains("결제사의 사유: declined");
     }

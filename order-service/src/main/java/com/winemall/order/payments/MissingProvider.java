@@ -8,6 +8,7 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,7 +69,7 @@ class MissingProvider implements PaymentProvider {
     /// The ledger is empty, so the audit of a new shop holds.
     @Override
     public LedgerPage ledger(Instant from, Instant until, @Nullable String cursor) {
-        return new LedgerPage(List.of(), null);
+        return new LedgerPage(List.of(), Set.of(), null);
     }
 
     @Override

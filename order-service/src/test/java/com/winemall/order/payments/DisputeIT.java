@@ -84,6 +84,38 @@ class DisputeIT {
     }
 
     @Test
+    void a_dispute_whose_webhook_was_lost_is_found_by_the_audit() {
+        var order = shop.paid();
+        provider.dispute(order, dispute(DisputeStatus.OPEN));
+
+        shop.admin.get("/audit/checks").expect(200);
+
+        assertThat(shop.admin.post(order, "shipment", Shop.PARCEL).code())
+                .isEqualTo("ORDER_ON_HOLD");
+        shop.saga.await(order, PaymentDisputed.class);
+    }
+
+    @Test
+    void an_inquiry_holds_the_parcel_and_allows_refunds_until_it_is_a_chargeback() {
+        var order = shop.paid();
+        provider.dispute(
+                order,
+                new Dispute(
+                        "dp_1", DisputeStatus.OPEN, TOTAL, "fraudulent", DEADLINE, OPENED, true));
+        shop.report(order);
+
+        shop.refund(order, 5_000);
+
+        shop.awaitRefunds(order, "REFUNDED");
+        assertThat(shop.saga.await(order, PaymentDisputed.class).refundable()).isTrue();
+        assertThat(shop.admin.get("/api/payments/disputes?orderId=" + order).values("refundable"))
+                .containsExactly("true");
+        assertThat(shop.get(order).text("hold")).isEqualTo("DISPUTE");
+        report(order, DisputeStatus.OPEN);
+        assertThat(shop.refund(order, 5_000).code()).isEqualTo("NOT_REFUNDABLE");
+    }
+
+    @Test
     void a_decision_whose_webhook_was_lost_is_found_at_night() {
         var order = shop.paid();
         report(order, DisputeStatus.OPEN);

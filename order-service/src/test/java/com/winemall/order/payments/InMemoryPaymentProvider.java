@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// A payment provider in memory, with one intent for each order and one response for each key. The
@@ -37,6 +38,7 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
     private final Map<OrderId, PaymentMode> modes = new HashMap<>();
     private final Map<OrderId, String> cards = new HashMap<>();
     private @Nullable String reference;
+    private int ledgerRequests;
     private boolean down;
     private boolean isSetUp = true;
     private boolean chargesAtOnce;
@@ -230,6 +232,7 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
 
     public synchronized void dispute(OrderId order, Dispute dispute) {
         disputes.put(order, List.of(dispute));
+        changes.put(order, TestClock.now());
     }
 
     public synchronized void paysWith(OrderId order, String card) {
@@ -267,8 +270,13 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
         put(order, books.with(IntentStatus.RETURNED, books.captured(), books.captured()));
     }
 
+    public synchronized int ledgerRequests() {
+        return ledgerRequests;
+    }
+
     @Override
     public synchronized LedgerPage ledger(Instant from, Instant until, @Nullable String cursor) {
+        ledgerRequests++;
         var changed =
                 changes.entrySet().stream()
                         .filter(it ->
@@ -279,7 +287,9 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
                         .toList();
         var page = changed.stream().limit(PAGE).map(this::entry).toList();
         return new LedgerPage(
-                page, changed.size() > PAGE ? page.getLast().orderId().toString() : null);
+                page,
+                changed.stream().limit(PAGE).filter(disputes::containsKey).collect(Collectors.toSet()),
+                changed.size() > PAGE ? page.getLast().orderId().toString() : null);
     }
 
     private LedgerEntry entry(OrderId order) {

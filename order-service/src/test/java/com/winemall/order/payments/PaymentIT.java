@@ -482,6 +482,14 @@ class PaymentIT {
         assertThat(provider.callsAbout(order)).isEmpty();
     }
 
+    @Test
+    void the_checklist_learns_that_a_webhook_has_arrived() {
+        shop.report(shop.paymentRequested());
+
+        assertThat(shop.admin.get("/api/opening/payments").at("/webhookReceived").asBoolean())
+                .isTrue();
+    }
+
     // Deadlines.
 
     @Test

@@ -96,6 +96,16 @@ class StripeRushIT {
         assertThat(stripe.authorizations()).hasSize(WINNERS).containsOnly("succeeded");
     }
 
+    @Test
+    void the_checklist_does_not_count_a_webhook_with_a_wrong_signature() {
+        shop.webhook("wrong", "{}").expect(401);
+
+        var status = shop.admin.get("/api/opening/payments");
+
+        assertThat(status.text("state")).isEqualTo("WORKS");
+        assertThat(status.text("webhookReceived")).isEqualTo("false");
+    }
+
     private record Winner(Client client, OrderId order) {}
 
     private List<Winner> winners() {

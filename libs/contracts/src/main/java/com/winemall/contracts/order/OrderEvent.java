@@ -541,13 +541,15 @@ public sealed interface OrderEvent extends Message {
     /// @param amount the disputed amount in minor units
     /// @param reason the reason given by the payment provider
     /// @param respondBy the deadline for evidence; absent if the provider names none
+    /// @param refundable true for an inquiry, which a refund can still close
     record PaymentDisputed(
             OrderId orderId,
             long version,
             long amount,
             String reason,
             @Nullable Instant respondBy,
-            Instant disputedAt)
+            Instant disputedAt,
+            @Nullable Boolean refundable)
             implements OrderEvent {}
 
     /// The customer's bank decided a dispute in the customer's favour and charged the payment back.

@@ -82,7 +82,8 @@ class RefundController {
             description =
                     """
                     Refunds items or an amount. The new refund is `PENDING` or `REFUNDED`. Fails
-                    with `NOT_REFUNDABLE` if the order is unpaid or its payment is disputed.
+                    with `NOT_REFUNDABLE` if the order is unpaid or its payment has a dispute that is not
+                    `refundable`.
 
                     Without `amount`, the refund is the cost of `lines`, plus delivery if they are
                     the last items in their box. Without `lines`, it reduces the price of the wine

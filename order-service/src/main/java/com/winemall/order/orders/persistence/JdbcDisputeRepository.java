@@ -35,6 +35,7 @@ class JdbcDisputeRepository implements DisputeRepository {
                             column("reason", "text", it -> it.dispute().reason()),
                             column("respond_by", "timestamptz", it -> it.dispute().respondBy()),
                             column("opened_at", "timestamptz", it -> it.dispute().openedAt()),
+                            column("refundable", "boolean", it -> it.dispute().refundable()),
                             column("decided_by", "text", OrderDispute::decidedBy)));
 
     /// The open disputes, or all of one order.

@@ -18,9 +18,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -42,6 +44,10 @@ class PortOneProvider implements PaymentProvider {
     private static final Duration WEBHOOK_TOLERANCE = Duration.ofMinutes(5);
 
     private static final int EVENTS_MAX = 1000;
+
+    /// The fields of a ledger item without which a payment would be overlooked.
+    private static final List<String> LEDGER_FIELDS =
+            List.of("/cursor", "/paymentEvent/paymentId", "/paymentEvent/channel/type");
 
     private final PortOneClient portOneClient;
     private final WebhookSigner signatures;
@@ -217,13 +223,29 @@ class PortOneProvider implements PaymentProvider {
         if (!response.isSuccessful()) {
             throw new LedgerUnavailableException(reason(response), response.isKeyRejected());
         }
-        var items = response.body().path("items").valueStream().toList();
+        var items = ledgerItems(response.body());
         return new LedgerPage(
                 items.stream()
                         .map(item -> item.path("paymentEvent"))
                         .flatMap(event -> entry(event).stream())
                         .toList(),
+                // PortOne's ledger has no event for a dispute.
+                Set.of(),
                 items.size() < EVENTS_MAX ? null : items.getLast().path("cursor").asString());
+    }
+
+    /// PortOne marks this endpoint as unstable. Another format must fail the audit, which raises an
+    /// alert, and must not pass for an empty ledger.
+    private static List<JsonNode> ledgerItems(JsonNode body) {
+        var items = body.path("items");
+        if (!items.isArray() || !items.valueStream().allMatch(PortOneProvider::isLedgerItem)) {
+            throw new LedgerUnavailableException("PortOne has changed the format of its ledger");
+        }
+        return items.valueStream().toList();
+    }
+
+    private static boolean isLedgerItem(JsonNode item) {
+        return LEDGER_FIELDS.stream().allMatch(field -> item.at(field).isValueNode());
     }
 
     /// Returns empty if the payment does not belong to an order of this shop.

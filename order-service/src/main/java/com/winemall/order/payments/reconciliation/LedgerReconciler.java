@@ -28,14 +28,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -48,25 +46,11 @@ class LedgerReconciler implements Comparison {
 
     private static final AuditRule RULE = AuditRule.PAYMENT_MATCHES_PROVIDER;
 
-    /// Bounds how many payments are compared at once.
-    private static final Duration SLICE = Duration.ofMinutes(10);
-
-    /// The provider's ledger is read with this margin, because the provider records a change at a
-    /// slightly different time than this service.
-    private static final Duration MARGIN = Duration.ofMinutes(1);
-
     /// More recent changes may be visible on one side only.
     private static final Duration GRACE = RULE.grace();
 
     /// A long data loss leaves more differences than can be rechecked during the audit's request.
     private static final Duration AUDIT_RECHECK_TIME = Duration.ofSeconds(15);
-
-    /// Picks the later of two entries of one payment. Money only moves from reserved to taken to
-    /// returned, so the later entry is the one that is further along.
-    private static final BinaryOperator<LedgerEntry> LATER =
-            BinaryOperator.maxBy(
-                    Comparator.comparing(LedgerEntry::status)
-                            .thenComparingLong(LedgerEntry::refunded));
 
     private final OrderRepository orders;
     private final LostPeriodRepository lostPeriods;
@@ -159,7 +143,7 @@ class LedgerReconciler implements Comparison {
     /// @return the end of the slice
     /// @throws LedgerUnavailableException if the provider does not respond
     Instant compareSlice(Instant from) {
-        var until = from.plus(SLICE);
+        var until = from.plus(LedgerReader.SHORT_PERIOD);
         differences.store(differences(from, until).values(), List.of(), clock.instant());
         return until;
     }
@@ -169,43 +153,41 @@ class LedgerReconciler implements Comparison {
     }
 
     /// Returns the differences among the payments that changed in this period, in this service or
-    /// at the provider.
+    /// at the provider. It also records the period's disputes, whose webhooks may have been lost.
     ///
     /// @throws LedgerUnavailableException if the provider does not respond
     private Map<OrderId, PaymentDifference> differences(Instant from, Instant until) {
         Map<OrderId, PaymentDifference> found = new LinkedHashMap<>();
-        for (var start = from; start.isBefore(until); start = start.plus(SLICE)) {
-            var end = start.plus(SLICE);
-            var providerEntries = entries(start.minus(MARGIN), end.plus(MARGIN));
-            var shopPayments = new HashMap<>(payments.changed(start, end));
-            shopPayments.putAll(payments.of(providerEntries.keySet()));
-            shopPayments.values().removeIf(Payment::isOffline);
-            providerEntries.forEach((order, entry) -> {
-                if (PaymentDifference.between(order, shopPayments.remove(order), entry, mode.get())
-                        .isPresent()) {
-                    confirm(order, entry.reference(), entry).ifPresent(it -> found.put(order, it));
-                }
-            });
-            // The remaining payments have changed in this service, but are not in this part of the
-            // ledger.
-            shopPayments
-                    .keySet()
-                    .forEach(order ->
-                            confirm(order, /* reference= */ null, /* entry= */ null)
-                                    .ifPresent(it -> found.put(order, it)));
-        }
+        new LedgerReader(provider)
+                .forEachSlice(
+                        from,
+                        until,
+                        slice -> {
+                            updateDisputes(slice.disputed());
+                            found.putAll(differences(slice));
+                        });
         return found;
     }
 
-    private Map<OrderId, LedgerEntry> entries(Instant from, Instant until) {
-        Map<OrderId, LedgerEntry> entries = new HashMap<>();
-        String cursor = null;
-        do {
-            var page = provider.ledger(from, until, cursor);
-            page.entries().forEach(entry -> entries.merge(entry.orderId(), entry, LATER));
-            cursor = page.next();
-        } while (cursor != null);
-        return entries;
+    private Map<OrderId, PaymentDifference> differences(LedgerReader.Slice slice) {
+        Map<OrderId, PaymentDifference> found = new LinkedHashMap<>();
+        var shopPayments = new HashMap<>(payments.changed(slice.from(), slice.until()));
+        shopPayments.putAll(payments.of(slice.entries().keySet()));
+        shopPayments.values().removeIf(Payment::isOffline);
+        slice.entries().forEach((order, entry) -> {
+            if (PaymentDifference.between(order, shopPayments.remove(order), entry, mode.get())
+                    .isPresent()) {
+                confirm(order, entry.reference(), entry).ifPresent(it -> found.put(order, it));
+            }
+        });
+        // The remaining payments have changed in this service, but are not in this part of the
+        // ledger.
+        shopPayments
+                .keySet()
+                .forEach(order ->
+                        confirm(order, /* reference= */ null, /* entry= */ null)
+                                .ifPresent(it -> found.put(order, it)));
+        return found;
     }
 
     /// Reads one payment again from the database and from the provider, and returns the difference
@@ -256,7 +238,11 @@ class LedgerReconciler implements Comparison {
     ///
     /// @throws LedgerUnavailableException if the provider does not respond
     void updateDisputes() {
-        for (var payment : payments.of(disputes.undecided()).values()) {
+        updateDisputes(disputes.undecided());
+    }
+
+    private void updateDisputes(Set<OrderId> disputed) {
+        for (var payment : payments.of(disputed).values()) {
             find(payment.charge())
                     .ifPresent(intent -> disputes.update(payment.orderId(), intent.disputes()));
         }

@@ -16,6 +16,7 @@ import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -28,6 +29,7 @@ import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClient;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -196,8 +198,13 @@ class SimulatorProvider implements PaymentProvider {
         if (!response.isSuccessful()) {
             throw new LedgerUnavailableException(response.code());
         }
+        var intents = response.body().path("content").valueStream().toList();
         return new LedgerPage(
-                response.body().path("content").valueStream().map(this::entry).toList(),
+                intents.stream().map(this::entry).toList(),
+                intents.stream()
+                        .filter(intent -> !disputes(intent).isEmpty())
+                        .map(intent -> entry(intent).orderId())
+                        .collect(Collectors.toSet()),
                 response.body().path("next").asStringOpt().orElse(null));
     }
 
@@ -236,11 +243,19 @@ class SimulatorProvider implements PaymentProvider {
                                 intent.path("refunded").asLong(0),
                                 mode(intent),
                                 refunds(intent),
-                                intent.at("/postCapture/disputes")
-                                        .valueStream()
-                                        .map(it -> json.treeToValue(it, Dispute.class))
-                                        .toList()))
+                                disputes(intent)))
                 .orElseGet(() -> new Unknown("an intent with an unknown status"));
+    }
+
+    /// The simulator has no inquiries, and omits `refundable`.
+    private List<Dispute> disputes(JsonNode intent) {
+        var reader =
+                json.readerFor(Dispute.class)
+                        .without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
+        return intent.at("/postCapture/disputes")
+                .valueStream()
+                .<Dispute>map(reader::readValue)
+                .toList();
     }
 
     /// An intent that was voided before any authorisation has no currency.

@@ -35,8 +35,16 @@ final class StripeEventParser {
     private static final String AUTHORIZED = "payment_intent.amount_capturable_updated";
     private static final String SUCCEEDED = "payment_intent.succeeded";
 
-    static final List<String> MONEY_MOVED =
-            List.of(AUTHORIZED, SUCCEEDED, "payment_intent.canceled", "charge.refunded");
+    static final List<String> LEDGER_EVENTS =
+            List.of(
+                    AUTHORIZED,
+                    SUCCEEDED,
+                    "payment_intent.canceled",
+                    "charge.refunded",
+                    "charge.dispute.created",
+                    "charge.dispute.updated",
+                    "charge.dispute.funds_withdrawn",
+                    "charge.dispute.closed");
 
     private static final long TOLERANCE_SECONDS = 300;
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -57,12 +65,8 @@ final class StripeEventParser {
             Webhook.Signature.verifyHeader(text, signature, secret, TOLERANCE_SECONDS, clock);
             var event = JSON.readTree(text);
             var object = event.path("data").path("object");
-            if (object.path("object").asString("").equals("dispute")) {
-                return object.path("payment_intent")
-                        .asStringOpt()
-                        .filter(id -> !id.isEmpty())
-                        .map(aboutIntent)
-                        .orElseGet(Irrelevant::new);
+            if (isDispute(object)) {
+                return intentIdOf(object).map(aboutIntent).orElseGet(Irrelevant::new);
             }
             // The customer may have approved the payment at the bank's page and never return to the
             // shop, so the webhook confirms it.
@@ -86,7 +90,22 @@ final class StripeEventParser {
         return eventType.equals(AUTHORIZED) || eventType.equals(SUCCEEDED);
     }
 
-    /// @param object a PaymentIntent or a charge
+    /// Returns the PaymentIntent's id if the object is a dispute.
+    static Optional<String> disputedIntentId(String object) {
+        return Optional.of(JSON.readTree(object))
+                .filter(StripeEventParser::isDispute)
+                .flatMap(StripeEventParser::intentIdOf);
+    }
+
+    private static boolean isDispute(JsonNode object) {
+        return object.path("object").asString("").equals("dispute");
+    }
+
+    private static Optional<String> intentIdOf(JsonNode dispute) {
+        return dispute.path("payment_intent").asStringOpt().filter(id -> !id.isEmpty());
+    }
+
+    /// @param object a PaymentIntent, a charge, or a dispute, which has no entry
     /// @return empty if the object does not belong to an order of this shop, or its status is
     ///   undecided
     static Optional<LedgerEntry> entry(String object) {

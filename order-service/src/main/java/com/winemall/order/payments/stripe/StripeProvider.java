@@ -8,6 +8,7 @@ import com.stripe.param.PaymentIntentConfirmParams;
 import com.stripe.param.PaymentIntentCreateParams;
 import com.stripe.param.PaymentIntentRetrieveParams;
 import com.stripe.param.RefundCreateParams;
+import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
@@ -397,20 +399,25 @@ class StripeProvider implements PaymentProvider {
                         .build();
         var params =
                 EventListParams.builder()
-                        .addAllType(StripeEventParser.MONEY_MOVED)
+                        .addAllType(StripeEventParser.LEDGER_EVENTS)
                         .setCreated(created)
                         .setLimit(EVENTS_MAX)
                         .setStartingAfter(cursor)
                         .build();
         try {
             var events = client.send(Lane.BACKGROUND, stripe -> stripe.events().list(params));
-            var entries =
+            var objects =
                     events.getData().stream()
                             .map(event -> event.getDataObjectDeserializer().getRawJson())
-                            .flatMap(object -> StripeEventParser.entry(object).stream())
                             .toList();
             return new LedgerPage(
-                    entries, events.getHasMore() ? events.getData().getLast().getId() : null);
+                    objects.stream().flatMap(it -> StripeEventParser.entry(it).stream()).toList(),
+                    objects.stream()
+                            .flatMap(it -> StripeEventParser.disputedIntentId(it).stream())
+                            .distinct()
+                            .flatMap(id -> orderOf(id).stream())
+                            .collect(Collectors.toSet()),
+                    events.getHasMore() ? events.getData().getLast().getId() : null);
         } catch (StripeApiClient.CallFailedException e) {
             throw new LedgerUnavailableException(e.reason(), e.isKeyRejected());
         }
@@ -421,12 +428,15 @@ class StripeProvider implements PaymentProvider {
         return StripeEventParser.read(headers, body, webhookSecret, clock, this::aboutIntent);
     }
 
+    private Optional<OrderId> orderOf(String intentId) {
+        return retrieve(Lane.BACKGROUND, intentId)
+                .map(intent -> intent.getMetadata().get(StripeEventParser.ORDER))
+                .flatMap(StripeEventParser::orderId);
+    }
+
     private ProviderWebhook aboutIntent(String id) {
         try {
-            return retrieve(Lane.BACKGROUND, id)
-                    .flatMap(intent ->
-                            StripeEventParser.orderId(
-                                    intent.getMetadata().getOrDefault(StripeEventParser.ORDER, "")))
+            return orderOf(id)
                     .<ProviderWebhook>map(order -> new PaymentUpdated(order, null))
                     .orElseGet(Irrelevant::new);
         } catch (StripeApiClient.CallFailedException e) {

@@ -101,6 +101,7 @@ final class StripeResponseMapper {
                 StripeAmounts.fromStripe(dispute.getAmount(), dispute.getCurrency()),
                 dispute.getReason(),
                 dueBy == null || dueBy == 0 ? null : Instant.ofEpochSecond(dueBy),
-                Instant.ofEpochSecond(dispute.getCreated()));
+                Instant.ofEpochSecond(dispute.getCreated()),
+ dispute.getIsChargeRefundable());
     }
 }

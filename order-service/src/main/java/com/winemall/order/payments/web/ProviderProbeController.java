@@ -2,6 +2,7 @@ package com.winemall.order.payments.web;
 
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailableException;
+import com.winemall.order.payments.webhook.WebhookReceiptRepository;
 import com.winemall.settings.ProviderStatus;
 import com.winemall.settings.ProviderStatus.State;
 import com.winemall.settings.Providers;
@@ -23,11 +24,13 @@ class ProviderProbeController {
     private static final Duration PERIOD = Duration.ofMinutes(1);
 
     private final PaymentProvider provider;
+    private final WebhookReceiptRepository webhooks;
     private final String name;
     private final Clock clock;
 
-    ProviderProbeController(PaymentProvider provider, Environment environment, Clock clock) {
+    ProviderProbeController(PaymentProvider provider, WebhookReceiptRepository webhooks, Environment environment, Clock clock) {
         this.provider = provider;
+        this.webhooks = webhooks;
         this.name = Providers.of(environment).payments().name();
         this.clock = clock;
     }
@@ -48,7 +51,7 @@ class ProviderProbeController {
         var now = clock.instant();
         try {
             provider.ledger(now.minus(PERIOD), now, null);
-            return new ProviderStatus(name, State.WORKS, null);
+            return new ProviderStatus(name, State.WORKS, null, webhooks.hasReceipt());
         } catch (LedgerUnavailableException e) {
             return new ProviderStatus(
                     name,

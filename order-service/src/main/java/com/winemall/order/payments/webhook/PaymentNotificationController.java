@@ -31,10 +31,12 @@ class PaymentNotificationController {
 
     private final PaymentProvider provider;
     private final PaymentWebhookHandler webhookHandler;
+    private final WebhookReceiptRepository receipts;
 
-    PaymentNotificationController(PaymentProvider provider, PaymentWebhookHandler webhookHandler) {
+    PaymentNotificationController(PaymentProvider provider, PaymentWebhookHandler webhookHandler, WebhookReceiptRepository receipts) {
         this.provider = provider;
         this.webhookHandler = webhookHandler;
+        this.receipts = receipts;
     }
 
     /// @param headers the request headers, including the provider's signature
@@ -66,6 +68,7 @@ class PaymentNotificationController {
                                     OrderProblem.BAD_SIGNATURE,
                                     "The signature does not match the body, or is too old");
                 };
+        receipts.recordReceipt();
         if (!isSettled) {
             throw new ProblemException(
                     OrderProblem.PAYMENT_UNAVAILABLE,

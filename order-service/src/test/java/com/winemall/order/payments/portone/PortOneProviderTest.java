@@ -376,7 +376,7 @@ class PortOneProviderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"items", "paymentEvent", "paymentId", "cursor"})
+    @ValueSource(strings = {"items", "paymentEvent", "paymentId", "cursor", "channel"})
     void a_ledger_in_another_format_is_unavailable_and_not_empty(String renamedField) {
         portOne.respond(
                 "GET /payment-events-by-cursor",

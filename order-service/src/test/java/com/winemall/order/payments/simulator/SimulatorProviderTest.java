@@ -43,6 +43,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -278,7 +279,9 @@ class SimulatorProviderTest {
                 CHANGES,
                 200,
                 """
-                {"content":[{"id":"%s","status":"CAPTURED","amount":100,"refunded":10}],"next":"a b"}
+                {"content":[{"id":"%s","status":"CAPTURED","amount":100,"refunded":10,
+                  "postCapture":{"disputes":[{"id":"dispute-1","status":"OPEN","amount":90,
+                    "reason":"fraudulent","openedAt":"2026-12-01T00:01:00Z"}]}}],"next":"a b"}
                 """
                         .formatted(ORDER));
         simulator.respond(CHANGES, 503, "");
@@ -292,6 +295,7 @@ class SimulatorProviderTest {
                                 List.of(
                                         new LedgerEntry(
                                                 ORDER, IntentStatus.CAPTURED, 100, 10, WON)),
+                                Set.of(ORDER),
                                 "a b"));
         assertThat(simulator.requests().getFirst().query())
                 .isEqualTo("from=2026-12-01T00:00:00Z&until=2026-12-01T00:10:00Z&cursor=");

@@ -122,6 +122,14 @@ class StripeStepsTest {
         assertThat(refund()).isEqualTo(new Disputed());
     }
 
+    @Test
+    void the_ledger_names_the_order_of_a_new_dispute() {
+        pay(ORDER, ACCEPTED_CARD);
+        stripe.dispute(ORDER, "needs_response");
+
+        assertThat(provider.ledger(NOW, NOW, null).disputed()).containsExactly(ORDER);
+    }
+
     private Authorization pay(OrderId order, String token) {
         return new PaymentSteps(provider, attempts, WON, () -> NOW)
                 .authorizeOrRecover(attempts.start(order, token));

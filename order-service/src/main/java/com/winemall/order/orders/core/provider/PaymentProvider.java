@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The port to a payment provider. Operations are idempotent: a retry with the same key gets the
@@ -77,8 +78,9 @@ public interface PaymentProvider {
     /// @param headers the request headers, with lower-case names
     ProviderWebhook parseWebhook(Map<String, String> headers, byte[] body);
 
+    /// @param disputed the orders with a dispute that may have been opened or changed in the period
     /// @param next the next page's cursor; null on the last page
-    record LedgerPage(List<LedgerEntry> entries, @Nullable String next) {}
+    record LedgerPage(List<LedgerEntry> entries, Set<OrderId> disputed, @Nullable String next) {}
 
     /// @param refunded the refunded part of the captured amount, in minor units
     /// @param reference the provider's own id of the payment, if [#find] cannot do without it
@@ -293,16 +295,35 @@ public interface PaymentProvider {
     /// @param reason the reason reported by the provider
     /// @param respondBy the deadline for submitting evidence, if the provider sets one
     /// @param openedAt when the dispute was opened
+    /// @param refundable whether the provider still accepts refunds, as during an inquiry. Refunding
+    ///   the disputed amount then prevents a chargeback
     record Dispute(
             String id,
             DisputeStatus status,
             long amount,
             String reason,
             @Nullable Instant respondBy,
-            Instant openedAt) {
+            Instant openedAt,
+            boolean refundable) {
+
+        /// Creates a dispute of a provider that has no inquiries.
+        public Dispute(
+                String id,
+                DisputeStatus status,
+                long amount,
+                String reason,
+                @Nullable Instant respondBy,
+                Instant openedAt) {
+            this(id, status, amount, reason, respondBy, openedAt, false);
+        }
 
         public Dispute with(DisputeStatus next, Instant opened) {
-            return new Dispute(id, next, amount, reason, respondBy, opened);
+            return new Dispute(id, next, amount, reason, respondBy, opened, refundable);
+        }
+
+        /// Returns whether a refund and a chargeback could pay the customer twice.
+        public boolean blocksRefunds() {
+            return status == DisputeStatus.OPEN && !refundable;
         }
 
         /// Generates a dispute ID, for providers that do not assign one.

@@ -95,7 +95,7 @@ public record Refund(
     }
 
     private static Optional<RefundResponse> responseOf(List<Dispute> disputes, Intent intent) {
-        if (disputes.stream().anyMatch(it -> it.status() == DisputeStatus.OPEN)) {
+        if (disputes.stream().anyMatch(Dispute::blocksRefunds)) {
             return Optional.of(new Disputed());
         }
         long lost =

@@ -230,7 +230,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         if (order.isInDoubt()) {
             return Optional.of(notPossible(IN_DOUBT));
         }
-        return new DisputeRules(order, batch).isOpen()
+        return new DisputeRules(order, batch).blocksRefunds()
                 ? Optional.of(notPossible("The payment is disputed. Wait for the bank's decision"))
                 : Optional.empty();
     }

@@ -39,6 +39,7 @@ public record DisputeRules(Order order, OrderBatch batch) {
     private static boolean differ(Dispute existing, Dispute reported) {
         return existing.status() != reported.status()
                 || existing.amount() != reported.amount()
+                || existing.refundable() != reported.refundable()
                 || !Objects.equals(existing.respondBy(), reported.respondBy());
     }
 
@@ -84,6 +85,13 @@ public record DisputeRules(Order order, OrderBatch batch) {
     /// test order keeps `TEST_PAYMENT`.
     boolean isOpen() {
         return order.paymentHold() != null && isUndecided();
+    }
+
+    /// Like [#isOpen], but ignores inquiries, during which the provider still accepts refunds.
+    boolean blocksRefunds() {
+        return isOpen()
+                && (isHeldForReversal()
+                        || with(DisputeStatus.OPEN).stream().anyMatch(Dispute::blocksRefunds));
     }
 
     /// Returns whether the bank may have reversed money that staff have recorded.

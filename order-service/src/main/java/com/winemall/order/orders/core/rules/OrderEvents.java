@@ -244,7 +244,8 @@ final class OrderEvents {
                 dispute.amount(),
                 dispute.reason(),
                 dispute.respondBy(),
-                order.updatedAt());
+                order.updatedAt(),
+                dispute.refundable());
     }
 
     static OrderEvent chargedBack(Order order, Dispute dispute, boolean inFull) {
