@@ -2999,6 +2999,9 @@ components:
           disputedAt:
             type: string
             format: date-time
+          refundable:
+            type: boolean
+            description: "True for an inquiry, which a refund can still close."
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -3015,6 +3018,7 @@ components:
             reason: fraudulent
             respondBy: "2026-01-02T03:04:05.006007Z"
             disputedAt: "2026-01-02T03:04:05.006007Z"
+            refundable: true
         - name: bare
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"

@@ -38,11 +38,7 @@ export const enterOnce: Post<string> = (path, body, ticket) =>
 const post = (path: string, body: unknown, key: string, headers: Record<string, string>) =>
   uncheckedCall("POST", path, { body, headers: { "Idempotency-Key": key, ...headers } });
 
-async function once<T>(
-  path: string,
-  body: unknown,
-  send: (key: string) => Promise<T>,
-): Promise<T> {
+async function once<T>(path: string, body: unknown, send: (key: string) => Promise<T>): Promise<T> {
   const name = `once:${path}`;
   const key = storedKey(name, JSON.stringify(body));
   try {

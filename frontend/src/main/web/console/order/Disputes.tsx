@@ -51,7 +51,9 @@ export function Disputes({ order }: { order: Order }) {
         </span>
       }
     >
-      {dispute.status === "OPEN" && <p>{dispute.refundable ? text.inquiryDetail : text.disputeDetail}</p>}
+      {dispute.status === "OPEN" && (
+        <p>{dispute.refundable ? text.inquiryDetail : text.disputeDetail}</p>
+      )}
       <dl class="facts">
         <Fact name={text.reason}>{text.disputeReason({ reason: dispute.reason })}</Fact>
         <Fact name={text.total}>{money(dispute.amount)}</Fact>

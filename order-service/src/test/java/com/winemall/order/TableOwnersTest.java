@@ -80,7 +80,11 @@ class TableOwnersTest {
                             "lot",
                             "lottery"),
                     "payments",
-                    List.of("payment_difference", "payment_reconciliation", "payment_webhook_receipt", "lost_period"),
+                    List.of(
+                            "payment_difference",
+                            "payment_reconciliation",
+                            "payment_webhook_receipt",
+                            "lost_period"),
                     "invoices",
                     List.of(
                             "invoice",

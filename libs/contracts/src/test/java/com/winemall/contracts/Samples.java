@@ -531,7 +531,9 @@ final class Samples {
         add(
                 Topics.ORDER_EVENTS,
                 new RefundFailed(ORDER, 9, 939_000, "expired_or_canceled_card", true, AT));
-        add(Topics.ORDER_EVENTS, new PaymentDisputed(ORDER, 9, 939_000, "fraudulent", AT, AT, true));
+        add(
+                Topics.ORDER_EVENTS,
+                new PaymentDisputed(ORDER, 9, 939_000, "fraudulent", AT, AT, true));
         add(
                 Topics.ORDER_EVENTS,
                 "bare",

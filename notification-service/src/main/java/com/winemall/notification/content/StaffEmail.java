@@ -38,7 +38,11 @@ public sealed interface StaffEmail extends EmailContent {
     /// @param respondBy the deadline for evidence; absent if the provider names none
     /// @param refundable true for an inquiry, which a refund can still close
     record PaymentDisputed(
-            OrderId orderId, Amount amount, String reason, @Nullable Instant respondBy, @Nullable Boolean refundable)
+            OrderId orderId,
+            Amount amount,
+            String reason,
+            @Nullable Instant respondBy,
+            @Nullable Boolean refundable)
             implements StaffEmail {}
 
     /// For the stock manager: no further request is made to the supplier.

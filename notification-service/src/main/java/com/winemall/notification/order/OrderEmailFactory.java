@@ -137,7 +137,11 @@ final class OrderEmailFactory {
         }
         return event instanceof OrderEvent.PaymentDisputed it
                 ? new StaffEmail.PaymentDisputed(
-                        it.orderId(), new Amount(it.amount()), it.reason(), it.respondBy(), it.refundable())
+                        it.orderId(),
+                        new Amount(it.amount()),
+                        it.reason(),
+                        it.respondBy(),
+                        it.refundable())
                 : null;
     }
 

@@ -677,7 +677,9 @@ class MustacheEmailRendererTest {
         assertThat(write(disputed, JANE).text())
                 .contains("₩170,000", "14:05", "/console/orders/" + ORDER);
         assertThat(write(disputed, HANEUL).html()).contains("170,000원", "14:05");
-        assertThat(write(new StaffEmail.PaymentDisputed(ORDER, amount, "", null, null), JANE).text())
+        assertThat(
+                        write(new StaffEmail.PaymentDisputed(ORDER, amount, "", null, null), JANE)
+                                .text())
                 .contains("Ask the payment provider");
         assertThat(write(new StaffEmail.PaymentDisputed(ORDER, amount, "", DUE, true), JANE).text())
                 .contains("refund the disputed amount", "14:05")

@@ -77,8 +77,8 @@ public class PayOrderHandler {
     }
 
     /// Waits a few seconds for a permit of the bulkhead. When many customers pay at once, the
-    /// payments queue here, before they start. Otherwise each payment would set its order to PAYING,
-    /// find the provider's bulkhead full, and have to set the order back.
+    /// payments queue here, before they start. Otherwise each payment would set its order to
+    /// PAYING, find the provider's bulkhead full, and have to set the order back.
     ///
     /// @param captureWait how long to wait for the capture once the money is authorised
     public Outcome handle(PayOrder command, Duration captureWait) {

@@ -288,7 +288,10 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
         var page = changed.stream().limit(PAGE).map(this::entry).toList();
         return new LedgerPage(
                 page,
-                changed.stream().limit(PAGE).filter(disputes::containsKey).collect(Collectors.toSet()),
+                changed.stream()
+                        .limit(PAGE)
+                        .filter(disputes::containsKey)
+                        .collect(Collectors.toSet()),
                 changed.size() > PAGE ? page.getLast().orderId().toString() : null);
     }
 

@@ -99,7 +99,8 @@ class PaymentIT {
     // Successful payments.
 
     @Test
-    void a_payment_that_gets_no_permit_keeps_its_order_beyond_the_deadline(@Autowired BulkheadRegistry bulkheads) {
+    void a_payment_that_gets_no_permit_keeps_its_order_beyond_the_deadline(
+            @Autowired BulkheadRegistry bulkheads) {
         var order = shop.paymentRequested();
         var bulkhead = bulkheads.bulkhead("payments");
         var config = bulkhead.getBulkheadConfig();

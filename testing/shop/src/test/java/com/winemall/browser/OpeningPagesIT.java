@@ -19,6 +19,7 @@ class OpeningPagesIT extends ConsoleTest {
     private List<String> gapsOfNewShop = List.of("SELLER", "REGION", "TERMS", "TRIAL_ORDER");
     private Map<String, ?> trialOrder = Map.of();
     private boolean isKeyRejected = true;
+    private boolean isWebhookReceived;
     private String invoicing = "UNDECIDED";
 
     @Test
@@ -44,6 +45,11 @@ class OpeningPagesIT extends ConsoleTest {
         button("Retest payment provider").click();
         assertThat(send(button("Send test email")).ok()).isTrue();
         assertThat(step("Email")).containsText("was sent to " + merchant.login().email());
+        assertThat(step("Payments")).containsText("none of its webhooks has arrived");
+        saveScreenshot("checklist-without-webhook");
+
+        isWebhookReceived = true;
+        button("Retest payment provider").click();
         assertThat(step("Payments")).containsText("Done");
 
         gapsOfNewShop = List.of("TRIAL_ORDER");
@@ -123,13 +129,11 @@ class OpeningPagesIT extends ConsoleTest {
                 });
         alter(
                 "/api/opening/payments",
-                provider -> {
-                    if (isKeyRejected) {
+                provider ->
                         ((ObjectNode) provider)
                                 .put("provider", "STRIPE")
-                                .put("state", "KEY_REJECTED");
-                    }
-                });
+                                .put("state", isKeyRejected ? "KEY_REJECTED" : "WORKS")
+                                .put("webhookReceived", isWebhookReceived));
     }
 
     private Locator step(String title) {

@@ -417,6 +417,17 @@ window.PortOne = {
                                 "did not arrive.*"
                                         + deadline
                                         + ".*Cuvée.*Tracking number.*verified as an adult"));
+        var refundButton =
+                page.getByRole(
+                        AriaRole.BUTTON,
+                        new Page.GetByRoleOptions().setName("Refund").setExact(true));
+        assertThat(refundButton).hasCount(0);
+
+        showDisputesAsInquiries();
+        page.reload();
+        assertThat(byRole(AriaRole.REGION, "Dispute")).containsText("refund the disputed amount");
+        assertThat(refundButton).hasCount(1);
+        saveScreenshot("inquiry");
         open("/console/packing?q=" + unsent.id());
         assertThat(page.getByText("Disputed: do not ship")).isVisible();
     }
@@ -443,6 +454,18 @@ window.PortOne = {
         });
         eventually().until(() -> !disputesOf(order).isEmpty());
         return order;
+    }
+
+    /// The simulator has no inquiries.
+    private void showDisputesAsInquiries() {
+        page.route(
+                Pattern.compile("/api/payments/disputes\\?orderId="),
+                route -> {
+                    var response = route.fetch();
+                    var body =
+                            response.text().replace("\"refundable\":false", "\"refundable\":true");
+                    route.fulfill(new Route.FulfillOptions().setResponse(response).setBody(body));
+                });
     }
 
     private JsonNode disputesOf(Order order) {

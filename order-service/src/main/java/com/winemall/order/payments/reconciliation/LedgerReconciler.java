@@ -174,12 +174,15 @@ class LedgerReconciler implements Comparison {
         var shopPayments = new HashMap<>(payments.changed(slice.from(), slice.until()));
         shopPayments.putAll(payments.of(slice.entries().keySet()));
         shopPayments.values().removeIf(Payment::isOffline);
-        slice.entries().forEach((order, entry) -> {
-            if (PaymentDifference.between(order, shopPayments.remove(order), entry, mode.get())
-                    .isPresent()) {
-                confirm(order, entry.reference(), entry).ifPresent(it -> found.put(order, it));
-            }
-        });
+        slice.entries()
+                .forEach((order, entry) -> {
+                    if (PaymentDifference.between(
+                                    order, shopPayments.remove(order), entry, mode.get())
+                            .isPresent()) {
+                        confirm(order, entry.reference(), entry)
+                                .ifPresent(it -> found.put(order, it));
+                    }
+                });
         // The remaining payments have changed in this service, but are not in this part of the
         // ledger.
         shopPayments

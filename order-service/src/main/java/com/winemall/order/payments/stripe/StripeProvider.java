@@ -157,7 +157,8 @@ class StripeProvider implements PaymentProvider {
     }
 
     /// Cancels the PaymentIntent of an earlier attempt if it has another amount, because the
-    /// customer may still be approving it at the bank's page, or the card may be authorised already.
+    /// customer may still be approving it at the bank's page, or the card may be authorised
+    /// already.
     private PaymentIntent cancelIfOutdated(PaymentIntent earlier, Charge charge) {
         var isSame =
                 earlier.getAmount() == amountOf(charge) && earlier.getCurrency().equals(currency());
@@ -187,7 +188,9 @@ class StripeProvider implements PaymentProvider {
                         .putMetadata(StripeEventParser.ORDER, charge.orderId().toString());
         methods().applyTo(params);
         var key = key(charge.orderId() + "/payment/" + charge.attempt());
-        return client.send(Lane.CREATE, stripe -> stripe.paymentIntents().create(params.build(), key)).getId();
+        return client.send(
+                        Lane.CREATE, stripe -> stripe.paymentIntents().create(params.build(), key))
+                .getId();
     }
 
     /// @param token a payment method of the customer's browser; or the id of a PaymentIntent, if
@@ -243,7 +246,8 @@ class StripeProvider implements PaymentProvider {
         // Without the key, a retry would send a declined card to the bank again, or restart 3-D
         // Secure. Capturing and cancelling need none, because an intent allows each only once.
         var key = key(id + "/confirm/" + charge.attempt());
-        return client.intent(Lane.CONFIRM, stripe -> stripe.paymentIntents().confirm(id, confirmation, key));
+        return client.intent(
+                Lane.CONFIRM, stripe -> stripe.paymentIntents().confirm(id, confirmation, key));
     }
 
     private static Authorization authorization(PaymentIntent intent) {
@@ -377,7 +381,8 @@ class StripeProvider implements PaymentProvider {
         var params =
                 PaymentIntentRetrieveParams.builder().addExpand("latest_charge.refunds").build();
         try {
-            return Optional.of(client.send(lane, stripe -> stripe.paymentIntents().retrieve(id, params)));
+            return Optional.of(
+                    client.send(lane, stripe -> stripe.paymentIntents().retrieve(id, params)));
         } catch (StripeApiClient.CallFailedException e) {
             if (e.isMissing()) {
                 return Optional.empty();

@@ -102,6 +102,6 @@ final class StripeResponseMapper {
                 dispute.getReason(),
                 dueBy == null || dueBy == 0 ? null : Instant.ofEpochSecond(dueBy),
                 Instant.ofEpochSecond(dispute.getCreated()),
- dispute.getIsChargeRefundable());
+                dispute.getIsChargeRefundable());
     }
 }

@@ -308,8 +308,9 @@ class PaymentController {
     ///   created without a checkout
     /// @param confirmedAge the minimum age that the customer confirmed, in years
     /// @param fulfilment a pick-up or delivery choice to save in the same request
-    /// @param opensWindow true if the customer is opening the provider's payment window now, or
-    ///   has submitted a payment that may have to queue. The payment then counts as in progress, and the order gets a grace period at its deadline
+    /// @param opensWindow true if the customer is opening the provider's payment window now, or has
+    ///   submitted a payment that may have to queue. The payment then counts as in progress, and
+    ///   the order gets a grace period at its deadline
     record Start(
             @Nullable @Size(min = 1, max = 40) String termsVersion,
             @Nullable @Min(18) @Max(25) Integer confirmedAge,

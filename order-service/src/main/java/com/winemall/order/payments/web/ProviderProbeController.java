@@ -28,7 +28,11 @@ class ProviderProbeController {
     private final String name;
     private final Clock clock;
 
-    ProviderProbeController(PaymentProvider provider, WebhookReceiptRepository webhooks, Environment environment, Clock clock) {
+    ProviderProbeController(
+            PaymentProvider provider,
+            WebhookReceiptRepository webhooks,
+            Environment environment,
+            Clock clock) {
         this.provider = provider;
         this.webhooks = webhooks;
         this.name = Providers.of(environment).payments().name();

@@ -33,7 +33,10 @@ class PaymentNotificationController {
     private final PaymentWebhookHandler webhookHandler;
     private final WebhookReceiptRepository receipts;
 
-    PaymentNotificationController(PaymentProvider provider, PaymentWebhookHandler webhookHandler, WebhookReceiptRepository receipts) {
+    PaymentNotificationController(
+            PaymentProvider provider,
+            PaymentWebhookHandler webhookHandler,
+            WebhookReceiptRepository receipts) {
         this.provider = provider;
         this.webhookHandler = webhookHandler;
         this.receipts = receipts;

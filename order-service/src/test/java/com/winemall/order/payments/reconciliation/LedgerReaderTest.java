@@ -40,7 +40,10 @@ class LedgerReaderTest {
 
         assertThat(slices).flatMap(it -> it.entries().keySet()).containsAll(orders);
         assertThat(slices).allMatch(it -> it.entries().size() <= 360);
-        assertThat(slices.stream().map(it -> Duration.between(it.from(), it.until())).reduce(Duration::plus))
+        assertThat(
+                        slices.stream()
+                                .map(it -> Duration.between(it.from(), it.until()))
+                                .reduce(Duration::plus))
                 .contains(Duration.between(FROM, UNTIL));
     }
 

@@ -227,7 +227,9 @@ class StripeContractTest {
 
     private Charge open(int attempt, @Nullable String earlier) {
         var charge = new Charge(order, TOTAL, attempt, earlier);
-        return charge.withReference(expect(Opened.class, stripe.open(charge, new PaymentToken(ACCEPTED_CARD))).reference());
+        return charge.withReference(
+                expect(Opened.class, stripe.open(charge, new PaymentToken(ACCEPTED_CARD)))
+                        .reference());
     }
 
     private Authorization pay(Charge charge, String card) {

@@ -701,7 +701,11 @@ class StripeProviderTest {
             @Nullable String publishableKey, Duration timeLimit, PaymentMode mode) {
         var settings =
                 new StripeSettings(
-                        stripe.url(), new Secret("sk_live_1"), new Secret(SECRET), publishableKey, 1_000);
+                        stripe.url(),
+                        new Secret("sk_live_1"),
+                        new Secret(SECRET),
+                        publishableKey,
+                        1_000);
         return new StripeProvider(
                 settings,
                 new ShopUrl("https://shop.example"),

@@ -145,7 +145,11 @@ class StripeStepsTest {
         var shop = InitialSettings.of(Map.of("winemall.shop.name", "Cave"));
         return new StripeProvider(
                 new StripeSettings(
-                        stripe.url(), new Secret("sk_live_1"), new Secret("whsec_1"), "pk_live_1", 25),
+                        stripe.url(),
+                        new Secret("sk_live_1"),
+                        new Secret("whsec_1"),
+                        "pk_live_1",
+                        25),
                 new ShopUrl("https://shop.example"),
                 () -> shop,
                 () -> WON,

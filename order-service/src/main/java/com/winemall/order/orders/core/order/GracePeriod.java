@@ -31,7 +31,8 @@ public final class GracePeriod {
         order.revision().editProgress(Change.INTERNAL).isCustomerAtProvider = isCustomerAtProvider;
     }
 
-    /// Returns null until the grace period starts. It is never cleared, which prevents a second one.
+    /// Returns null until the grace period starts. It is never cleared, which prevents a second
+    /// one.
     public @Nullable Instant endsAt() {
         return state.graceEndsAt;
     }

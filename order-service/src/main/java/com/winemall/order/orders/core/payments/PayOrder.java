@@ -30,8 +30,8 @@ public record PayOrder(
         /// There is no such order, or it belongs to another customer.
         record NotFound() implements Outcome {}
 
-        /// Too many payments are in flight, or another for the same box is. Nothing was charged,
-        /// so a retry with the same token is safe.
+        /// Too many payments are in flight, or another for the same box is. Nothing was charged, so
+        /// a retry with the same token is safe.
         record Busy() implements Outcome {}
 
         /// This service has not confirmed a payment. The provider's payment window may nevertheless

@@ -295,8 +295,8 @@ public interface PaymentProvider {
     /// @param reason the reason reported by the provider
     /// @param respondBy the deadline for submitting evidence, if the provider sets one
     /// @param openedAt when the dispute was opened
-    /// @param refundable whether the provider still accepts refunds, as during an inquiry. Refunding
-    ///   the disputed amount then prevents a chargeback
+    /// @param refundable whether the provider still accepts refunds, as during an inquiry.
+    ///   Refunding the disputed amount then prevents a chargeback
     record Dispute(
             String id,
             DisputeStatus status,
