@@ -6,6 +6,7 @@ import java.util.Currency;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,51 @@ final class DuplicateTransferFinder {
             }
             open.removeIf(it -> duplicates.containsKey(it.transfer().id()));
         }
+        var continuedDays = daysContinuedBy(uploaded, stored, duplicates);
+        for (var transfer : uploaded) {
+            if (continuedDays.contains(transfer.line().bookedOn())) {
+                duplicates.computeIfPresent(
+                        transfer.id(),
+                        (_, twin) -> mayBeSecondPayment(twin, transfer) ? null : twin);
+            }
+        }
         return duplicates;
+    }
+
+    /// Returns the days of which the file has another part than the earlier files, as a download of
+    /// the new transactions has: it adds credits, and lacks at least half of the stored ones. A
+    /// second upload adds nothing, so it continues no day.
+    private static Set<LocalDate> daysContinuedBy(
+            List<BankTransfer> uploaded,
+            List<BankTransfer> stored,
+            Map<UUID, BankTransfer> duplicates) {
+        var repeated =
+                duplicates.values().stream().map(BankTransfer::id).collect(Collectors.toSet());
+        Map<LocalDate, Integer> lackingLessRepeated = new HashMap<>();
+        for (var transfer : stored) {
+            if (isCredit(transfer) && transfer.id().equals(transfer.wholeId())) {
+                int weight = repeated.contains(transfer.id()) ? -1 : 1;
+                lackingLessRepeated.merge(transfer.line().bookedOn(), weight, Integer::sum);
+            }
+        }
+        return uploaded.stream()
+                .filter(it -> isCredit(it) && !duplicates.containsKey(it.id()))
+                .map(it -> it.line().bookedOn())
+                .filter(day -> lackingLessRepeated.getOrDefault(day, 0) >= 0)
+                .collect(Collectors.toSet());
+    }
+
+    /// Returns whether the two are identical credits, of which nothing shows that they are one.
+    private static boolean mayBeSecondPayment(BankTransfer stored, BankTransfer uploaded) {
+        return isCredit(stored)
+                && isCredit(uploaded)
+                && stored.textHash().equals(uploaded.textHash())
+                && uploaded.line().bankReference() == null
+                && uploaded.line().bookedAt() == null;
+    }
+
+    private static boolean isCredit(BankTransfer transfer) {
+        return transfer.notCountedReason() == null;
     }
 
     private static int indexOfPartner(Compared line, List<Compared> candidates, int similarity) {

@@ -429,6 +429,19 @@ class BankStatementIT {
     }
 
     @Test
+    void an_equal_transfer_in_the_next_part_of_a_day_is_listed_as_a_possible_duplicate() {
+        var row = "KIM %s;%d".formatted(reference(awaiting()), TOTAL);
+        upload(clerk, sheet("Lee;5", row));
+
+        assertThat(counts(upload(clerk, sheet(row, "Park;7")))).isEqualTo("matched 1, unmatched 1");
+
+        assertThat(counts(upload(clerk, sheet(row, "Park;7")))).isEqualTo("duplicates 2");
+        assertThat(listed("MATCHED"))
+                .extracting(it -> fields(it, "effect", "exactMatch"))
+                .containsExactly("PAYS true", "POSSIBLE_DUPLICATE false");
+    }
+
+    @Test
     void clerks_who_upload_and_confirm_at_once_record_each_transfer_once() {
         var order = awaiting();
         var file = statement().credit(withText("Kim", 9_000, reference(order))).inVersion("02");

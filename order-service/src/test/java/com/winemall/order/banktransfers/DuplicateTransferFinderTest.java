@@ -9,6 +9,7 @@ import java.time.LocalTime;
 import java.util.Currency;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +22,35 @@ class DuplicateTransferFinderTest {
                 .hasSize(1);
         assertThat(newAmong(List.of(line("Kim", "")), List.of(line("Kim", ""), line("Kim", ""))))
                 .isEmpty();
+    }
+
+    @Test
+    void an_equal_transfer_in_a_file_that_continues_the_day_is_new() {
+        var morning = List.of(line("Lee", ""), line("Kim", "7F50 D1A6"));
+        var afternoon = List.of(line("Kim", "7F50 D1A6"), line("Park", ""));
+
+        assertThat(newAmong(afternoon, morning)).isEqualTo(afternoon);
+
+        var day = Stream.concat(morning.stream(), afternoon.stream()).toList();
+        assertThat(List.of(morning, afternoon, day))
+                .allSatisfy(file -> assertThat(newAmong(file, day)).isEmpty());
+    }
+
+    @Test
+    void a_file_that_repeats_most_of_the_day_adds_only_its_other_transfers() {
+        var stored = List.of(line("Lee", ""), line("Kim", ""), line("Choi", ""));
+        var later = line("Park", "");
+
+        assertThat(newAmong(List.of(line("Kim", ""), line("Choi", ""), later), stored))
+                .containsExactly(later);
+    }
+
+    @Test
+    void a_file_that_continues_the_day_repeats_a_transfer_with_the_same_time() {
+        var stored = List.of(marked(null, 8), marked(null, 9));
+        var later = marked(null, 10);
+
+        assertThat(newAmong(List.of(marked(null, 9), later), stored)).containsExactly(later);
     }
 
     @Test
