@@ -309,8 +309,10 @@ final class CustomerActions {
     private static void changeAddress(ActionContext context) {
         var place = context.oneOf(Place.ADDRESSES);
         var requested = place.fulfilment.withNote("Ring " + context.between(2, 9) + " times");
+        var former = Place.of(context.order());
         if (context.change(it -> it.box().changeAddress(requested, false))
                 instanceof FulfilmentRules.Outcome.Done) {
+            context.shop().noteMove(context.notes(), former, place);
             context.log(
                     "%s changes the address of %s, for %s.",
                     context.notes().customer, context.notes(), place);

@@ -320,6 +320,17 @@ final class SimulatedShop {
                         .toList();
     }
 
+    /// Notes that a paid box has a new address. It pays for a cheaper place from now on, unless one
+    /// of its parcels has left.
+    void noteMove(OrderNotes member, Place from, Place to) {
+        var box = boxOf(member);
+        if (from == Place.JEJU
+                && to != Place.JEJU
+                && box.stream().noneMatch(it -> orders.get(it.id).status().isDispatched())) {
+            box.stream().filter(it -> it.paidFor == Place.JEJU).forEach(it -> it.paidFor = to);
+        }
+    }
+
     /// Returns the bottles that are really in the store, according to the notes.
     Bottles inStore() {
         return supply.minus(sumOf(it -> it.notRestocked))

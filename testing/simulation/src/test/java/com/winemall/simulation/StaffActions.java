@@ -129,9 +129,11 @@ final class StaffActions {
     /// Only staff can send a paid order to another country.
     private static void redirect(ActionContext context) {
         var place = context.oneOf(Place.ADDRESSES);
-        if (place != Place.of(context.order())
+        var former = Place.of(context.order());
+        if (place != former
                 && context.change(it -> it.box().changeAddress(place.fulfilment, true))
                         instanceof FulfilmentRules.Outcome.Done) {
+            context.shop().noteMove(context.notes(), former, place);
             context.log("Staff change the address of %s, for %s.", context.notes(), place);
         }
     }

@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core.rules;
 
+import com.winemall.contracts.DeliveryRate;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.billing.AdjustmentId;
 import com.winemall.order.orders.core.billing.BillChange;
@@ -35,6 +36,14 @@ record BillingRules(Order order, OrderBatch batch) {
         var before = box();
         var first = before.member(before.first());
         settleAll(before, before.after(first.with(first.basis().withSent(false))));
+    }
+
+    /// Called when the box goes to a zone with a lower rate.
+    void lowerDeliveryRate(DeliveryRate rate) {
+        var before = box();
+        batch.order(before.first()).setDeliveryRate(rate);
+        var lowered = box();
+        settleAll(before, lowered.after(lowered.member(order.id())));
     }
 
     private void settleAll(Box before, Box after) {

@@ -118,6 +118,7 @@ public record BoxRules(Order order, OrderBatch batch) {
                 && others.stream().anyMatch(it -> rulesOf(it).changesTaxOfPaidOrder(requested))) {
             return new Outcome.CountryIsFixed();
         }
+        var former = order.fulfilment();
         var outcome = rulesOf(order).changeAddress(requested, byStaff);
         if (outcome instanceof Outcome.Done) {
             for (var other : others) {
@@ -127,6 +128,7 @@ public record BoxRules(Order order, OrderBatch batch) {
                     batch.publish(OrderEvents.addressChanged(other, byStaff, batch.settings));
                 }
             }
+            rulesOf(order).refundIfCheaper(former, requested);
         }
         return outcome;
     }

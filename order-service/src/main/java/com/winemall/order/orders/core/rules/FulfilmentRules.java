@@ -10,6 +10,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.pricing.Bill;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -76,9 +77,8 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         return BoxMember.of(order).keptTotals().deliveryAt(rate);
     }
 
-    /// Changes the address and the note, which is possible until the order is packed. The amount
-    /// does not change. Staff can also give an address to a paid order whose customer has chosen
-    /// neither pick-up nor delivery.
+    /// Changes the address and the note, which is possible until the order is packed. Staff can
+    /// also give an address to a paid order whose customer has chosen neither pick-up nor delivery.
     public Outcome changeAddress(Fulfilment requested, boolean byStaff) {
         var status = order.status();
         boolean isPaid = status == OrderStatus.PREPARING;
@@ -134,10 +134,13 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (order.status() == OrderStatus.READY) {
             order.handover().withdrawReadiness();
         }
+        var former = order.fulfilment();
         order.handover().changeAddress(requested, new VatRules(order, batch).rebookTo(requested));
         batch.publish(OrderEvents.addressChanged(order, true, batch.settings));
         if (requested.type() == Fulfilment.Type.PICKUP) {
             new BillingRules(order, batch).refundDelivery();
+        } else {
+            refundIfCheaper(former, requested);
         }
         return new Outcome.Done(order);
     }
@@ -163,24 +166,47 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
                 && settings().rateTo(order.fulfilment()).isEmpty();
     }
 
-    /// Returns whether the order can go to this address at the price that it has. An unpaid order
+    /// Returns whether the order can go to this address without a further payment. An unpaid order
     /// changes its zone through [#choose], which prices it again. If staff move a paid box to a
     /// more expensive zone, the shop bears the difference.
     private boolean keepsItsPrice(Fulfilment requested, boolean byStaff) {
         if (settings().rateTo(requested).equals(settings().rateTo(order.fulfilment()))) {
             return true;
         }
-        boolean isBoxPaid =
-                order.status() == OrderStatus.PREPARING || order.handover().isAddedToBox();
-        return isBoxPaid
+        return isBoxPaid()
                 ? byStaff || !costsMore(requested)
                 : settings().rateFor(order, requested).equals(order.conditions().delivery());
     }
 
-    /// Returns whether the order's box would cost more there. The list prices count, too, because
-    /// the customer can still cancel the bottles that make delivery free.
     private boolean costsMore(Fulfilment requested) {
-        var box = Stream.concat(Stream.of(order), batch.othersInBoxOf(order).stream()).toList();
+        return deliveryChangeTo(requested).isDearer();
+    }
+
+    /// Gives a paid box the rate of its new zone if that is lower, and refunds the difference. Call
+    /// it when all orders of the box have the new address and its VAT. A box of which a parcel has
+    /// left keeps its rate.
+    void refundIfCheaper(@Nullable Fulfilment former, Fulfilment requested) {
+        boolean hasChangedZone = !settings().rateTo(requested).equals(settings().rateTo(former));
+        if (hasChangedZone
+                && isBoxPaid()
+                && ordersInBox().stream().noneMatch(it -> it.status().isDispatched())) {
+            var change = deliveryChangeTo(requested);
+            if (change.isCheaper()) {
+                new BillingRules(order, batch).lowerDeliveryRate(change.rate());
+            }
+        }
+    }
+
+    private boolean isBoxPaid() {
+        return order.status() == OrderStatus.PREPARING || order.handover().isAddedToBox();
+    }
+
+    private List<Order> ordersInBox() {
+        return Stream.concat(Stream.of(order), batch.othersInBoxOf(order).stream()).toList();
+    }
+
+    private DeliveryChange deliveryChangeTo(Fulfilment requested) {
+        var box = ordersInBox();
         var first =
                 box.stream().filter(it -> !it.handover().isAddedToBox()).findFirst().orElse(order);
         var bills = box.stream().filter(it -> !it.status().isEnded()).map(Order::bill).toList();
@@ -188,8 +214,10 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         long subtotal = bills.stream().mapToLong(Bill::subtotal).sum();
         var currentRate = first.conditions().delivery();
         var newRate = settings().rateFor(first, requested);
-        return newRate.costOf(bottles, subtotal) > currentRate.costOf(bottles, subtotal)
-                || newRate.listPriceOf(bottles) > currentRate.listPriceOf(bottles);
+        return new DeliveryChange(
+                newRate,
+                newRate.costOf(bottles, subtotal) - currentRate.costOf(bottles, subtotal),
+                newRate.listPriceOf(bottles) - currentRate.listPriceOf(bottles));
     }
 
     /// Another country means other taxes, laws and costs than those of the order that was paid.
@@ -205,6 +233,19 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
 
     private FulfilmentSettings settings() {
         return batch.settings.fulfilment();
+    }
+
+    /// How much more a box costs at another rate, in minor units. The list price counts, too,
+    /// because the customer can still cancel the bottles that make delivery free.
+    private record DeliveryChange(DeliveryRate rate, long cost, long listPrice) {
+
+        boolean isDearer() {
+            return cost > 0 || listPrice > 0;
+        }
+
+        boolean isCheaper() {
+            return cost < 0 || (cost == 0 && listPrice < 0);
+        }
     }
 
     public sealed interface Outcome {

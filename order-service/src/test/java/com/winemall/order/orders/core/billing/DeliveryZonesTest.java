@@ -52,12 +52,48 @@ class DeliveryZonesTest {
     }
 
     @Test
-    void a_paid_order_moves_to_a_cheaper_zone_and_back_at_its_price() {
+    void a_paid_order_that_moves_to_a_cheaper_zone_gets_the_difference_back_once() {
         var it = unpaid(JEJU, 6_000).paid();
 
-        assertThat(move(it, SEOUL, false)).isInstanceOf(Outcome.Done.class);
-        assertThat(move(it, JEJU, false)).isInstanceOf(Outcome.Done.class);
-        assertThat(it.order.total()).isEqualTo(86_000);
+        move(it, SEOUL, false);
+        assertThat(it.payment.refunded()).isEqualTo(3_000);
+
+        assertThat(move(it, JEJU, false)).isEqualTo(new Outcome.ZoneIsFixed());
+        move(it, JEJU, true);
+        move(it, BUSAN, true);
+        assertThat(it.payment.refunded()).isEqualTo(3_000);
+        assertThat(it.order.total()).isEqualTo(83_000);
+    }
+
+    @Test
+    void a_change_of_the_delivery_method_to_a_cheaper_zone_refunds_the_difference() {
+        var it = unpaid(JEJU, 6_000).paid();
+
+        it.change(locked -> locked.fulfilment().switchTo(SEOUL));
+
+        assertThat(it.payment.refunded()).isEqualTo(3_000);
+    }
+
+    @Test
+    void a_box_that_an_added_order_moves_refunds_the_order_that_paid_its_delivery() {
+        var first = unpaid(JEJU, 6_000).paid();
+        var second = beside(first);
+        add(second, first);
+
+        move(second, SEOUL, false);
+
+        assertThat(first.payment.refunded()).isEqualTo(3_000);
+        assertThat(second.order.bill().deliveryCost()).isZero();
+    }
+
+    @Test
+    void a_corrected_address_refunds_nothing_because_its_zone_has_another_name_and_price() {
+        var it = unpaid(JEJU, 6_000).paid();
+        it.fulfilment = sendingTo(MAINLAND, zone("Islands", 5_000, "63"));
+
+        assertThat(move(it, to("63123"), false)).isInstanceOf(Outcome.Done.class);
+
+        assertThat(it.payment.refunded()).isZero();
     }
 
     @Test
