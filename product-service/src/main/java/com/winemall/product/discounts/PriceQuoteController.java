@@ -2,6 +2,7 @@ package com.winemall.product.discounts;
 
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PriceRequest;
 import com.winemall.contracts.PriceRequest.OrderedCase;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
@@ -131,7 +132,8 @@ class PriceQuoteController {
     /// @param cases the mixed cases that the lines fill
     record PriceQuoteRequest(
             @NotNull @Size(max = 100) List<@NotNull @Valid PriceQuoteRequestLine> lines,
-            @Nullable @Size(max = 100) List<@NotNull @Valid PriceQuoteRequestCase> cases) {
+            @Nullable @Size(max = PriceRequest.CASES_MAX)
+                    List<@NotNull @Valid PriceQuoteRequestCase> cases) {
 
         List<OrderLine> orderLines() {
             return lines.stream()

@@ -39,7 +39,7 @@ record NewOrder(
         @Nullable @Size(max = 300) String giftMessage,
         @Nullable @Size(min = 1, max = 40) String termsVersion,
         @Nullable @Min(18) @Max(25) Integer confirmedAge,
-        @Nullable @Size(max = Order.LINES_MAX) List<@NotNull @Valid CaseLine> cases) {
+        @Nullable @Size(max = PriceRequest.CASES_MAX) List<@NotNull @Valid CaseLine> cases) {
 
     static final int QUANTITY_MAX = 999;
 
