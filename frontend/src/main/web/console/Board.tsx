@@ -71,9 +71,9 @@ export const Head = ({ titles }: { titles: string[] }) => (
   </thead>
 );
 
-/** The field in which staff give the reason for an action. Customers do not see it. */
-export const Reason = () => (
-  <Field name="reason" label={text.reason} hint={text.reasonHint} maxLength={500} required />
+/** The field in which staff give the reason for an action. */
+export const Reason = ({ hint = text.reasonHint }: { hint?: string }) => (
+  <Field name="reason" label={text.reason} hint={hint} maxLength={500} required />
 );
 
 /** The field for a message to the customer about an action. */

@@ -37,7 +37,6 @@ const customerData = async (id: string) => ({
   emails: await all(apiPath("/api/notifications", { customerId: id, size })),
 });
 
-/** Staff notes are personal data too, but the customer's own export cannot read them. */
 async function ordersWithNotes(id: string) {
   const listed = await all(apiPath("/api/customers/{id}/orders", { id, size }));
   const orders = [];

@@ -24,7 +24,13 @@ export function Notes({ id, isReadOnly }: { id: string; isReadOnly: boolean }) {
         !isReadOnly &&
         mayCall("POST /api/orders/{id}/notes") && (
           <Action title={words.add} button={words.save} isCumulative action={add}>
-            <TextArea name="text" label={words.note} hint={words.hint} maxLength={2000} required />
+            <TextArea
+              name="text"
+              label={words.note}
+              hint={text.customerRecord.noteHint}
+              maxLength={2000}
+              required
+            />
           </Action>
         )
       }

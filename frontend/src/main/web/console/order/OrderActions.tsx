@@ -295,7 +295,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
             action={({ reason, message }) => post("cancellation", { reason, message })}
           >
             <p>{order.status === "NOTPAYED" ? text.cancelUnpaid : text.cancelPaid}</p>
-            <Reason />
+            <Reason hint={text.customerRecord.noteHint} />
             <CustomerMessage />
           </Action>
         )}

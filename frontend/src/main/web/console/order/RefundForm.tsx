@@ -115,7 +115,7 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
         />
       )}
       {otherAmount !== undefined && !units && <AmountFor order={order} />}
-      <Reason key={`reason ${made}`} />
+      <Reason key={`reason ${made}`} hint={text.customerRecord.noteHint} />
       <CustomerMessage key={`message ${made}`} />
       <Failure of={problem} />
       {amount !== undefined && (

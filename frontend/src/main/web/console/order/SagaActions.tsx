@@ -89,7 +89,7 @@ export function SagaActions({ saga, hasCoupon, reload }: Props) {
         ))}
       </fieldset>
       {preview && <Effect action={action} preview={preview} hasCoupon={hasCoupon} />}
-      <Reason />
+      <Reason hint={action === "CANCEL" ? text.customerRecord.noteHint : text.reasonHint} />
       {action === "CANCEL" && <CustomerMessage />}
       <Failure of={problem} />
       <button

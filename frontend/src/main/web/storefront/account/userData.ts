@@ -11,7 +11,7 @@ export async function userData() {
     logins: await load("/api/users/me/logins"),
     passkeys: await load("/api/users/me/passkeys"),
     providers: await load("/api/users/me/providers"),
-    orders: await withDetails(await all(apiPath("/api/orders", { size }))),
+    orders: await ordersWithRecords(),
     coupons: await all(apiPath("/api/coupons", { size })),
     placesInReleases: await places(await all(apiPath("/api/sales", { size })), (id) =>
       apiPath("/api/sales/{id}/entries/me", { id }),
@@ -25,6 +25,15 @@ export async function userData() {
     releaseReminders: await load("/api/release-reminders"),
     emails: await all(apiPath("/api/notifications/mine", { size })),
   };
+}
+
+async function ordersWithRecords() {
+  const orders = [];
+  for (const order of await withDetails(await all(apiPath("/api/orders", { size })))) {
+    const record = await load(apiPath("/api/orders/{id}/record", { id: order.id }));
+    orders.push({ ...order, ...record });
+  }
+  return orders;
 }
 
 async function places(

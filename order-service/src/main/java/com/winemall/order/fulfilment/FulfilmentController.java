@@ -130,8 +130,9 @@ class FulfilmentController {
             description =
                     """
                     The order's customer or staff can update the address while the order is
-                    `BACKORDERED`, `NOTPAYED` or `PREPARING`, until it is packed. The price is
-                    unchanged. For a paid order, the customer is notified by email.
+                    `BACKORDERED`, `NOTPAYED` or `PREPARING`, until it is packed. The price never
+                    rises. For a paid order, the customer is notified by email, and a move to a cheaper
+                    zone refunds the difference.
 
                     - `FULFILMENT_NOT_POSSIBLE`: the order is for pick-up.
                     - `FULFILMENT_MISSING`: the customer has not chosen a fulfilment method. Staff

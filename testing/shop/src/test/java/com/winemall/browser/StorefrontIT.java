@@ -769,7 +769,8 @@ class StorefrontIT extends ShoppingTest {
     void a_user_saves_everything_that_the_shop_stores() throws IOException {
         var customer = logIn();
 
-        customer.buy(addWine(1), 1);
+        var order = customer.buy(addWine(1), 1);
+        merchant.login().post(order.path() + "/notes", Map.of("text", "Kim called")).expect(201);
         customer.awaitEmails("ORDER_PAID");
         open("/account");
         page.getByText("Your data").click();
@@ -782,6 +783,7 @@ class StorefrontIT extends ShoppingTest {
                         "\"timeline\"",
                         "\"coupons\"",
                         "\"passkeys\"",
+                        "Kim called",
                         "ORDER_PAID");
     }
 

@@ -159,7 +159,7 @@ class CancellationController {
 
     /// A request to cancel all or part of an order.
     ///
-    /// @param reason an internal note, visible only to staff
+    /// @param reason an internal note, which the customer sees only in their data export
     /// @param message a message from staff, shown to the customer on the order page and in the
     ///   email
     /// @param lines the items to cancel; omit to cancel the whole order

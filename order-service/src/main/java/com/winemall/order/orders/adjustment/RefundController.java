@@ -203,7 +203,7 @@ class RefundController {
     /// @param lines the items to refund; omit for an amount-only refund
     /// @param amount the refund amount, in minor units of the shop's currency; defaults to the cost
     ///   of the items
-    /// @param reason an internal note, visible only to staff
+    /// @param reason an internal note, which the customer sees only in their data export
     /// @param message a message for the customer, shown on the order page and in the email
     /// @param restock whether to return the items to stock
     /// @param forProductId the ID of the product that the amount applies to. Without this field or

@@ -44,7 +44,10 @@ class OrderNoteController {
     @Operation(
             summary = "Add a staff note to an order",
             description =
-                    "Only staff can read it. It is erased with the order's other personal data.")
+                    """
+                    The customer sees it only in their data export. It is erased with the order's other
+                    personal data.
+                    """)
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @ProblemCodes("404 ORDER_NOT_FOUND")
     @PostMapping("/api/orders/{id}/notes")
