@@ -5702,7 +5702,7 @@ paths:
   /api/orders/{id}/address:
     put:
       description: |-
-        The order's customer or staff can update the address while the order is `BACKORDERED`, `NOTPAYED` or `PREPARING`, until it is packed. The price is unchanged. For a paid order, the customer is notified by email.
+        The order's customer or staff can update the address while the order is `BACKORDERED`, `NOTPAYED` or `PREPARING`, until it is packed. The price never rises. For a paid order, the customer is notified by email, and a move to a cheaper zone refunds the difference.
 
         - `FULFILMENT_NOT_POSSIBLE`: the order is for pick-up.
         - `FULFILMENT_MISSING`: the customer has not chosen a fulfilment method. Staff can add an address once the order is paid.
@@ -6454,7 +6454,7 @@ paths:
       - ADMIN
     post:
       description: |-
-        Only staff can read it. It is erased with the order's other personal data.
+        The customer sees it only in their data export. It is erased with the order's other personal data.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
 
@@ -6997,6 +6997,39 @@ paths:
       x-roles:
       - CELLAR
       - ADMIN
+  /api/orders/{id}/record:
+    get:
+      description: |-
+        For the customer's data export. It does not name the notes' authors.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`.
+      operationId: orderFind_1
+      parameters:
+      - description: The order ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderRecord"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Retrieve the staff notes on your order
+      tags:
+      - Order
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      x-roles:
+      - CUSTOMER
   /api/orders/{id}/refunds:
     get:
       description: |-
@@ -9801,7 +9834,7 @@ paths:
   /api/products/stock-updates:
     post:
       description: |-
-        Records up to 200 lines of point of sale (POS) sales, adjustments or stock counts; see `docs/how-to/integrations.md`. `DIFFERENCES` requires a `reference`, and `COUNT` an `at` that is not in the future. `taking` shows the sources of a decrease. A count returns 503 while order-service is unavailable.
+        Records up to 200 lines of point of sale (POS) sales, adjustments, deliveries or stock counts; see `docs/how-to/integrations.md`. `COUNT` requires an `at` that is not in the future, and the other kinds a `reference`. `taking` shows the sources of a decrease. A count returns 503 while order-service is unavailable.
 
         **Roles:** `CELLAR`, `ADMIN`.
       operationId: stockUpdateLines
@@ -9866,7 +9899,8 @@ paths:
           - string
           - "null"
       - description: "The meaning of the quantities: units sold (`SALES`), signed\
-          \ adjustments (`DIFFERENCES`) or a stocktake (`COUNT`)."
+          \ adjustments (`DIFFERENCES`), units received (`DELIVERIES`) or a stocktake\
+          \ (`COUNT`)."
         in: query
         name: kind
         required: true
@@ -9875,6 +9909,7 @@ paths:
           enum:
           - SALES
           - DIFFERENCES
+          - DELIVERIES
           - COUNT
       - description: "The time of the count, or of rows without their own time."
         in: query
@@ -19189,7 +19224,8 @@ components:
           minLength: 0
         reason:
           type: string
-          description: "An internal note, visible only to staff."
+          description: "An internal note, which the customer sees only in their data\
+            \ export."
           maxLength: 500
           minLength: 0
     CaseLine:
@@ -19351,6 +19387,12 @@ components:
           - "null"
           description: The barcode (GTIN) of the bottle or case; vintages may share
             one.
+        barcodeOnCase:
+          type:
+          - boolean
+          - "null"
+          description: "True if `barcode` is printed on the case and not on its bottles,\
+            \ so that a scan at the point of sale means a whole case; otherwise null."
         bottleMl:
           type: integer
           format: int32
@@ -19581,6 +19623,7 @@ components:
       - allergensKo
       - available
       - barcode
+      - barcodeOnCase
       - bottleMl
       - carbohydrate
       - country
@@ -24907,7 +24950,7 @@ components:
             \ a case that these do not fill is ignored."
           items:
             $ref: "#/components/schemas/CaseLine"
-          maxItems: 20
+          maxItems: 100
           minItems: 0
           x-nullable: true
         confirmedAge:
@@ -25076,6 +25119,10 @@ components:
           description: The barcode (GTIN) of the bottle or case; vintages may share
             one.
           pattern: "^(?:\\d{8}|\\d{12,14})$"
+        barcodeOnCase:
+          type: boolean
+          description: "True if `barcode` is printed on the case and not on its bottles,\
+            \ so that a scan at the point of sale means a whole case; otherwise null."
         bottleMl:
           type: integer
           format: int32
@@ -25380,7 +25427,8 @@ components:
           minLength: 0
         reason:
           type: string
-          description: "An internal note, visible only to staff."
+          description: "An internal note, which the customer sees only in their data\
+            \ export."
           maxLength: 500
           minLength: 1
           pattern: ^\s*\S
@@ -26222,6 +26270,21 @@ components:
             offered or selected.
       required:
       - methods
+    OrderRecord:
+      type: object
+      description: What staff have written about an order.
+      properties:
+        cancellationNote:
+          type: string
+          description: "The reason for which staff cancelled the order, if they did."
+        notes:
+          type: array
+          description: "The staff notes, and the reasons for refunds and partial cancellations,\
+            \ newest first."
+          items:
+            $ref: "#/components/schemas/RecordedNote"
+      required:
+      - notes
     OrderSaving:
       type: object
       description: What an order saves through one automatic discount or mixed case.
@@ -28614,6 +28677,12 @@ components:
           - "null"
           description: The barcode (GTIN) of the bottle or case; vintages may share
             one.
+        barcodeOnCase:
+          type:
+          - boolean
+          - "null"
+          description: "True if `barcode` is printed on the case and not on its bottles,\
+            \ so that a scan at the point of sale means a whole case; otherwise null."
         bottleMl:
           type: integer
           format: int32
@@ -28836,6 +28905,7 @@ components:
       - allergensKo
       - available
       - barcode
+      - barcodeOnCase
       - bottleMl
       - carbohydrate
       - country
@@ -28914,6 +28984,12 @@ components:
           - "null"
           description: The barcode (GTIN) of the bottle or case; vintages may share
             one.
+        barcodeOnCase:
+          type:
+          - boolean
+          - "null"
+          description: "True if `barcode` is printed on the case and not on its bottles,\
+            \ so that a scan at the point of sale means a whole case; otherwise null."
         bottleMl:
           type: integer
           format: int32
@@ -29561,6 +29637,20 @@ components:
           minItems: 0
       required:
       - addresses
+    RecordedNote:
+      type: object
+      description: A staff note without its author.
+      properties:
+        at:
+          type: string
+          format: date-time
+          description: When the note was written.
+        text:
+          type: string
+          description: The note.
+      required:
+      - at
+      - text
     RecoveryCodes:
       type: object
       description: The recovery codes for two-factor authentication.
@@ -32015,13 +32105,16 @@ components:
         at:
           type: string
           format: date-time
-          description: When the units were sold or counted; required for `COUNT`.
+          description: "When the units were sold, delivered or counted; required for\
+            \ `COUNT`."
         kind:
           type: string
-          description: "`DIFFERENCES` for relative adjustments, or `COUNT` for a stocktake\
-            \ that includes paid units still in the shop."
+          description: "`DIFFERENCES` for sales and their corrections, `DELIVERIES`\
+            \ for units received, or `COUNT` for a stocktake that includes paid units\
+            \ still in the shop."
           enum:
           - DIFFERENCES
+          - DELIVERIES
           - COUNT
         lines:
           type: array
@@ -32033,7 +32126,7 @@ components:
         reference:
           type: string
           description: "The deduplication reference, such as a receipt number; required\
-            \ for `DIFFERENCES`."
+            \ except for `COUNT`."
           maxLength: 100
           minLength: 0
       required:

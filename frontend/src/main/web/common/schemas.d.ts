@@ -456,6 +456,9 @@ export interface paths {
         post: operations["fulfilmentReady"];
         delete: operations["fulfilmentWithdrawReadiness"];
     };
+    "/api/orders/{id}/record": {
+        get: operations["orderFind_1"];
+    };
     "/api/orders/{id}/refunds": {
         get: operations["refundList"];
         post: operations["refundRefund"];
@@ -1542,6 +1545,7 @@ export interface components {
             allergensKo: string | null;
             available: number;
             barcode: string | null;
+            barcodeOnCase: boolean | null;
             bottleMl: number;
             carbohydrate: number | null;
             country: string;
@@ -2845,6 +2849,7 @@ export interface components {
             allergensFr?: string;
             allergensKo?: string;
             barcode?: string;
+            barcodeOnCase?: boolean;
             bottleMl?: number;
             carbohydrate?: number;
             country: string;
@@ -3078,6 +3083,10 @@ export interface components {
             methods: components["schemas"]["OrderPaymentMethod"][];
             qrCode?: components["schemas"]["PaymentQrCode"];
             reference?: string;
+        };
+        OrderRecord: {
+            cancellationNote?: string;
+            notes: components["schemas"]["RecordedNote"][];
         };
         OrderSaving: {
             amount: number;
@@ -3639,6 +3648,7 @@ export interface components {
             allergensKo: string | null;
             available: number;
             barcode: string | null;
+            barcodeOnCase: boolean | null;
             bottleMl: number;
             carbohydrate: number | null;
             country: string;
@@ -3692,6 +3702,7 @@ export interface components {
             allergensFr?: string | null;
             allergensKo?: string | null;
             barcode?: string | null;
+            barcodeOnCase?: boolean | null;
             bottleMl?: number;
             carbohydrate?: number | null;
             country?: string;
@@ -3827,6 +3838,10 @@ export interface components {
         };
         Recipients: {
             addresses: string[];
+        };
+        RecordedNote: {
+            at: string;
+            text: string;
         };
         RecoveryCodes: {
             recoveryCodes: string[];
@@ -4370,7 +4385,7 @@ export interface components {
         };
         StockUpdate: {
             at?: string;
-            kind: "DIFFERENCES" | "COUNT";
+            kind: "DIFFERENCES" | "DELIVERIES" | "COUNT";
             lines: components["schemas"]["StockUpdateLine"][];
             reference?: string;
         };
@@ -7565,6 +7580,21 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    orderFind_1: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderRecord"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     refundList: {
         parameters: {
             query?: {
@@ -8493,7 +8523,7 @@ export interface operations {
             query: {
                 titleRow?: number | null;
                 columns?: string | null;
-                kind: "SALES" | "DIFFERENCES" | "COUNT";
+                kind: "SALES" | "DIFFERENCES" | "DELIVERIES" | "COUNT";
                 at?: string | null;
                 reference?: string | null;
                 preview?: boolean;

@@ -18,10 +18,16 @@ import { affectsCustomers, PosSaleSources } from "./PosSaleSources";
 
 type Result = Api["StockUpdateResult"];
 
-const KINDS = ["SALES", "DIFFERENCES", "COUNT"] as const;
+const KINDS = ["SALES", "DELIVERIES", "DIFFERENCES", "COUNT"] as const;
 const words = text.pos.file;
+const TIMES = {
+  SALES: "soldAt",
+  DELIVERIES: "deliveredAt",
+  DIFFERENCES: "soldAt",
+  COUNT: "countedAt",
+} as const;
 
-/** Takes the sales or the count of a till's file, after a preview. */
+/** Takes the sales, deliveries or count of a till's file, after a preview. */
 export function StockFilePage() {
   const [kind, setKind] = useState<(typeof KINDS)[number]>();
   // Only a preview that has new rows can be confirmed.
@@ -52,6 +58,7 @@ export function StockFilePage() {
     );
   };
   const confirm = shown?.confirm;
+  const time = TIMES[kind ?? "SALES"];
   return (
     <Board title={text.areas.stockFile}>
       <Section title={words.title}>
@@ -88,8 +95,8 @@ export function StockFilePage() {
           <Field
             name="at"
             type="datetime-local"
-            label={kind === "COUNT" ? words.countedAt : words.soldAt}
-            hint={kind === "COUNT" ? words.countedAtHint : words.soldAtHint}
+            label={words[time]}
+            hint={words[`${time}Hint`]}
             onInput={reset}
             required
           />

@@ -42,6 +42,7 @@ const REMOVABLE = [
   "barcode",
   "abv",
 ];
+const UNCHECKED = { nonVintage: "false", barcodeOnCase: "false" };
 const LISTS = ["grapes", "pairings"];
 const EMPTIABLE = [...REMOVABLE, ...LISTS, "region"];
 
@@ -52,13 +53,13 @@ const EMPTIABLE = [...REMOVABLE, ...LISTS, "region"];
 export function changesOf(form: Record<string, string>): Api["ProductChange"] {
   const [scores, fields] = splitScores(form);
   const isBlend = fields["nonVintage"] === "true";
-  const filled = Object.entries({ nonVintage: "false", ...fields }).filter(
+  const filled = Object.entries({ ...UNCHECKED, ...fields }).filter(
     ([name, value]) =>
       (value !== "" || EMPTIABLE.includes(name)) && !(isBlend && name === "vintage"),
   );
   const changes = Object.fromEntries(
     filled.map(([name, value]) => {
-      if (name === "nonVintage") return [name, isBlend];
+      if (name in UNCHECKED) return [name, value === "true"];
       if (REMOVABLE.includes(name) && !value.trim()) return [name, null];
       if (name === "price") return [name, amountOf(value)];
       if (NUMBERS.includes(name)) return [name, Number(value)];
@@ -80,6 +81,7 @@ export function WineFields({ wine, terms, isNew = false }: Props) {
   const labels = text.wineImport.fields;
   const [type, setType] = useState(wine?.type ?? "RED");
   const isGoods = type === "GOODS";
+  const [isCase, setIsCase] = useState((wine?.packSize ?? 1) > 1);
   const translated = (field: string, label: string) =>
     translations.map((it) => ({
       name: fieldIn(it, field),
@@ -211,6 +213,7 @@ export function WineFields({ wine, terms, isNew = false }: Props) {
                 label={text.packSize}
                 hint={text.packHint}
                 value={wine?.packSize || 1}
+                onInput={({ currentTarget }) => setIsCase(currentTarget.valueAsNumber > 1)}
                 isRequired
               />
             </>
@@ -224,19 +227,32 @@ export function WineFields({ wine, terms, isNew = false }: Props) {
             <Field key={field.name} {...field} />
           ))}
           <Field name="sku" label={text.sku} maxLength={60} defaultValue={wine?.sku ?? ""} />
-          <Field
-            name="barcode"
-            label={text.barcode}
-            hint={text.barcodeHint}
-            inputmode="numeric"
-            pattern="\d{8}|\d{12,14}"
-            defaultValue={wine?.barcode ?? ""}
-            onInput={({ currentTarget: field }) => {
-              const isAccepted =
-                hasCheckDigit(field.value) || (!isNew && field.value === wine?.barcode);
-              field.setCustomValidity(isAccepted ? "" : text.invalidCheckDigit);
-            }}
-          />
+          <div>
+            <Field
+              name="barcode"
+              label={text.barcode}
+              hint={text.barcodeHint}
+              inputmode="numeric"
+              pattern="\d{8}|\d{12,14}"
+              defaultValue={wine?.barcode ?? ""}
+              onInput={({ currentTarget: field }) => {
+                const isAccepted =
+                  hasCheckDigit(field.value) || (!isNew && field.value === wine?.barcode);
+                field.setCustomValidity(isAccepted ? "" : text.invalidCheckDigit);
+              }}
+            />
+            {isCase && !isGoods && (
+              <label class="check">
+                <input
+                  type="checkbox"
+                  name="barcodeOnCase"
+                  value="true"
+                  defaultChecked={wine?.barcodeOnCase ?? false}
+                />
+                <span>{text.barcodeOnCase}</span>
+              </label>
+            )}
+          </div>
           {!isGoods && (
             <Field name="lwin" label="LWIN" hint={text.lwinHint} defaultValue={wine?.lwin ?? ""} />
           )}
@@ -359,6 +375,7 @@ type AmountProps = {
   step?: string;
   isRequired?: boolean;
   hint?: string;
+  onInput?: (event: { currentTarget: HTMLInputElement }) => void;
 };
 
 export const Amount = ({ value, isRequired = false, hint, ...rest }: AmountProps) => (

@@ -5,7 +5,7 @@ import { messages } from "../../messages";
 import { text } from "../text";
 import { IMPORT_LABELS } from "./fieldLabels";
 
-const CODED = ["status", "forSale", "featured", "advertised", "nonVintage"];
+const CODED = ["status", "forSale", "featured", "advertised", "nonVintage", "barcodeOnCase"];
 
 export function labelOf(field: string) {
   const size = /^price(\d+)$/.exec(field)?.[1];

@@ -28,6 +28,7 @@ const RULES: { [F in Field]: Rule<Wine[F]> } = {
   lwin: ({ lwin }) => lwin?.slice(0, 7) ?? null,
   sku: "clear",
   barcode: "copy",
+  barcodeOnCase: "copy",
   abv: "copy",
   price: "copy",
   status: "copy",

@@ -104,6 +104,21 @@ class ProductFileIT {
     }
 
     @Test
+    void the_file_confirms_that_a_barcode_is_on_its_case_and_takes_that_back() {
+        var wine = wines.add(Map.of("producer", producer, "packSize", 6));
+
+        for (var confirmed : List.of(true, false)) {
+            upload("id,barcodeOnCase\n%s,%s".formatted(wine, confirmed), "").expectStatus().isOk();
+
+            http.get()
+                    .uri("/api/products/{id}", wine)
+                    .exchange()
+                    .expectBody()
+                    .json("{\"barcodeOnCase\":%s}".formatted(confirmed ? "true" : "null"));
+        }
+    }
+
+    @Test
     void rows_with_an_id_change_their_wine_and_others_create_one_after_a_preview() {
         var wine = wines.add(Map.of("producer", producer, "vintage", 2019, "price", 45_000));
         var file =

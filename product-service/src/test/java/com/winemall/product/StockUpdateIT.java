@@ -285,6 +285,45 @@ class StockUpdateIT {
         assertOnHand(7);
     }
 
+    @Test
+    void a_delivery_counts_in_full_although_earlier_sales_found_bottles() {
+        var arrival = TestClock.now();
+        sell("r-1", 12, arrival.minusSeconds(60));
+
+        assertThat(deliver("d-1", 6, arrival)).isEqualTo("RECORDED");
+
+        assertOnHand(6);
+        assertThat(deliver("d-1", 6, arrival)).isEqualTo("ALREADY_RECORDED");
+        assertThat(deliver("d-2", -1, arrival)).isEqualTo("INVALID");
+        upload("kind=DELIVERIES", "SKU,Qty\n@,3");
+        assertOnHand(9);
+    }
+
+    @Test
+    void a_delivery_that_is_reported_late_lacks_the_bottles_that_were_sold_from_it() {
+        var arrival = TestClock.now().minusSeconds(30);
+        sell("r-1", 12, arrival.minusSeconds(30));
+        sell("r-2", 1, arrival.plusSeconds(10));
+
+        deliver("d-1", 6, arrival);
+
+        assertOnHand(5);
+    }
+
+    @Test
+    void a_count_keeps_a_later_delivery() {
+        var at = TestClock.now();
+        deliver("d-1", 6, at);
+
+        count(9, at.minusSeconds(10));
+
+        assertOnHand(15);
+    }
+
+    private String deliver(String reference, int units, Instant at) {
+        return report("DELIVERIES", reference, units, at);
+    }
+
     private void correctBy(int units) {
         http.post()
                 .uri("/api/products/{id}/corrections", wine)
@@ -297,10 +336,12 @@ class StockUpdateIT {
     }
 
     @Test
-    void a_case_is_sold_and_found_by_the_qr_code_of_its_own_ean() {
+    void a_case_is_sold_by_the_qr_code_of_its_ean_once_that_is_known_to_be_its_own() {
         wines.change(wine, Map.of("packSize", 6, "barcode", "5012345678900")).expectStatus().isOk();
         var link = "https://example.com/01/05012345678900/10/L42";
 
+        assertThat(scan(link)).isEqualTo("AMBIGUOUS");
+        wines.change(wine, Map.of("barcodeOnCase", true)).expectStatus().isOk();
         assertThat(scan(link)).isEqualTo("RECORDED");
 
         assertOnHand(9);
@@ -399,16 +440,20 @@ class StockUpdateIT {
     }
 
     private String sell(String receipt, int units, Instant at) {
+        return report("DIFFERENCES", receipt, -units, at);
+    }
+
+    private String report(String kind, String reference, int quantity, Instant at) {
         return call(
                 Map.of(
                         "kind",
-                        "DIFFERENCES",
+                        kind,
                         "reference",
-                        receipt,
+                        reference,
                         "at",
                         at.toString(),
                         "lines",
-                        lines(-units)));
+                        lines(quantity)));
     }
 
     private String count(int units, Instant at) {

@@ -66,6 +66,8 @@ import org.jspecify.annotations.Nullable;
 /// @param carbohydrate the carbohydrate per 100 ml, in grams
 /// @param sugars the sugars per 100 ml, in grams
 /// @param scores the critic scores
+/// @param barcodeOnCase true if `barcode` is printed on the case and not on its bottles, so that a
+///   scan at the point of sale means a whole case; otherwise null
 @Embeddable
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record Wine(
@@ -97,7 +99,8 @@ public record Wine(
         @Nullable @Min(0) @Max(1000) Integer energyKcal,
         @Nullable @DecimalMin("0") @DecimalMax("100") BigDecimal carbohydrate,
         @Nullable @DecimalMin("0") @DecimalMax("100") BigDecimal sugars,
-        @JdbcTypeCode(SqlTypes.JSON) @Size(max = 10) List<@NotNull @Valid Score> scores) {
+        @JdbcTypeCode(SqlTypes.JSON) @Size(max = 10) List<@NotNull @Valid Score> scores,
+        @Nullable Boolean barcodeOnCase) {
 
     public static final long PRICE_MAX = 1_000_000_000;
     public static final int BOTTLE_ML_MIN = 20;
@@ -115,6 +118,8 @@ public record Wine(
         featured = requireNonNullElse(featured, false);
         pairings = requireNonNullElse(pairings, List.of());
         scores = requireNonNullElse(scores, List.of());
+        // A default of false would add a cell to the fingerprint by which imports are undone.
+        barcodeOnCase = Boolean.TRUE.equals(barcodeOnCase) ? true : null;
         if (type == WineType.GOODS) {
             grapes = List.of();
             vintage = null;

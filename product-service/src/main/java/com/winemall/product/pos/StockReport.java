@@ -19,7 +19,8 @@ record StockReport(String reference, int quantity, Instant at) {
     static Optional<StockReport> sumOf(List<UpdateLine> lines, UpdateKind kind, Instant now) {
         long sum = 0;
         for (var line : lines) {
-            if (line.quantity() == null || (kind == UpdateKind.COUNT && line.quantity() < 0)) {
+            if (line.quantity() == null
+                    || (kind != UpdateKind.DIFFERENCES && line.quantity() < 0)) {
                 return Optional.empty();
             }
             sum += line.quantity();

@@ -38,6 +38,7 @@ class StockReportRepository {
                 jdbc.sql(
                                 """
                                 select id, coalesce(sku, '') as sku, coalesce(barcode, '') as barcode, pack_size,
+                                       barcode_on_case is true as barcode_on_case,
                                        status = 'ARCHIVED' as archived, title ->> 'en' as title
                                 from product
                                 where id = any(:ids::uuid[])
@@ -71,7 +72,7 @@ class StockReportRepository {
                         where product_id = :wine and kind = :kind and reference = any(:references::text[])
                         """)
                 .param("wine", wine.value())
-                .param("kind", kind.name())
+                .param("kind", kind.stored())
                 .param("references", references.toArray(String[]::new))
                 .query(row -> {
                     quantities.put(row.getString("reference"), row.getInt("quantity"));
@@ -98,7 +99,7 @@ class StockReportRepository {
                         do update set reference = excluded.reference, quantity = excluded.quantity, at = excluded.at
                         """)
                 .param("wine", wine.value())
-                .param("kind", kind.name())
+                .param("kind", kind.stored())
                 .param("references", texts(reports, StockReport::reference))
                 .param("quantities", ints(reports, StockReport::quantity))
                 .param("times", texts(reports, StockReport::at))
@@ -123,6 +124,20 @@ class StockReportRepository {
                         """)
                 .param("wine", wine.value())
                 .param("found", StockMovement.FOUND)
+                .param("time", utc(time))
+                .query(Integer.class)
+                .single();
+    }
+
+    /// Returns the units that the POS sold after this time, whenever it reported them.
+    int soldSince(ProductId wine, Instant time) {
+        return jdbc.sql(
+                        """
+                        select coalesce(-sum(quantity), 0)
+                        from stock_report
+                        where product_id = :wine and quantity < 0 and at > :time
+                        """)
+                .param("wine", wine.value())
                 .param("time", utc(time))
                 .query(Integer.class)
                 .single();

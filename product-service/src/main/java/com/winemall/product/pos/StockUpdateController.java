@@ -62,9 +62,9 @@ class StockUpdateController {
             summary = "Create a stock update",
             description =
                     """
-                    Records up to 200 lines of point of sale (POS) sales, adjustments or stock
-                    counts; see `docs/how-to/integrations.md`. `DIFFERENCES` requires a `reference`, and
-                    `COUNT` an `at` that is not in the future. `taking` shows the sources of a
+                    Records up to 200 lines of point of sale (POS) sales, adjustments, deliveries
+                    or stock counts; see `docs/how-to/integrations.md`. `COUNT` requires an `at` that is
+                    not in the future, and the other kinds a `reference`. `taking` shows the sources of a
                     decrease. A count returns 503 while order-service is unavailable.
                     """)
     @RolesAllowed("CELLAR")
@@ -78,7 +78,8 @@ class StockUpdateController {
         var at = timeOf(body.kind(), body.at());
         var reference = body.kind() == UpdateKind.COUNT ? at.toString() : body.reference();
         if (reference == null || reference.isBlank()) {
-            throw ProblemException.invalid("reference", "is required for differences");
+            throw ProblemException.invalid(
+                    "reference", "is required for differences and deliveries");
         }
         List<UpdateLine> lines = new ArrayList<>();
         for (var line : body.lines()) {
@@ -98,7 +99,7 @@ class StockUpdateController {
     }
 
     /// @param kind the meaning of the quantities: units sold (`SALES`), signed adjustments
-    ///   (`DIFFERENCES`) or a stocktake (`COUNT`)
+    ///   (`DIFFERENCES`), units received (`DELIVERIES`) or a stocktake (`COUNT`)
     /// @param at the time of the count, or of rows without their own time
     /// @param reference the deduplication reference for rows without a receipt number; derived from
     ///   the file content by default
@@ -123,7 +124,12 @@ class StockUpdateController {
             @RequestBody byte[] file) {
         KnownParameters.require(
                 request, "titleRow", "columns", "kind", "at", "reference", "preview");
-        var meaning = kind == FileKind.COUNT ? UpdateKind.COUNT : UpdateKind.DIFFERENCES;
+        var meaning =
+                switch (kind) {
+                    case SALES, DIFFERENCES -> UpdateKind.DIFFERENCES;
+                    case DELIVERIES -> UpdateKind.DELIVERIES;
+                    case COUNT -> UpdateKind.COUNT;
+                };
         var time = timeOf(meaning, at);
         var mapped = choices.read(StockFile.LAYOUT, SpreadsheetReader.read(file), choice);
         if (!mapped.has("sku") && !mapped.has("barcode")) {
@@ -133,7 +139,8 @@ class StockUpdateController {
         var lines =
                 switch (kind) {
                     case COUNT -> StockFile.count(mapped, time);
-                    case DIFFERENCES -> StockFile.differences(mapped, 1, reference, time, zone);
+                    case DIFFERENCES, DELIVERIES ->
+                            StockFile.differences(mapped, 1, reference, time, zone);
                     case SALES -> StockFile.differences(mapped, -1, reference, time, zone);
                 };
         var result = updating.handle(new UpdateStock(meaning, lines, caller.name(), preview));
@@ -156,16 +163,17 @@ class StockUpdateController {
         /// Differences with the opposite sign, as a POS sales report has them.
         SALES,
         DIFFERENCES,
+        DELIVERIES,
         COUNT
     }
 
     /// A stock update from a point of sale (POS).
     ///
-    /// @param kind `DIFFERENCES` for relative adjustments, or `COUNT` for a stocktake that includes
-    ///   paid units still in the shop
-    /// @param reference the deduplication reference, such as a receipt number; required for
-    ///   `DIFFERENCES`
-    /// @param at when the units were sold or counted; required for `COUNT`
+    /// @param kind `DIFFERENCES` for sales and their corrections, `DELIVERIES` for units received,
+    ///   or `COUNT` for a stocktake that includes paid units still in the shop
+    /// @param reference the deduplication reference, such as a receipt number; required except for
+    ///   `COUNT`
+    /// @param at when the units were sold, delivered or counted; required for `COUNT`
     /// @param lines the quantities by product
     record StockUpdate(
             @NotNull UpdateKind kind,

@@ -2,8 +2,15 @@ package com.winemall.product.pos;
 
 /// What the quantities of an update mean.
 enum UpdateKind {
-    /// Units that have come into the shop, or were sold at the POS if they are negative.
+    /// Units that were sold at the POS if they are negative, or else returned or sold by mistake.
     DIFFERENCES,
+    /// Units that have arrived from a supplier.
+    DELIVERIES,
     /// All units that were in the shop, including paid ones that had not left it yet.
-    COUNT
+    COUNT;
+
+    /// Returns the kind in `stock_report`. Once it is booked, a delivery is like any difference.
+    String stored() {
+        return (this == COUNT ? COUNT : DIFFERENCES).name();
+    }
 }

@@ -31,8 +31,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// Records differences or a count. Each wine has a transaction of its own, so that a long file does
-/// not make orders wait. An update that was interrupted is completed by sending it again.
+/// Records differences, deliveries or a count. Each wine has a transaction of its own, so that a
+/// long file does not make orders wait. An update that was interrupted is completed by sending it
+/// again.
 @Component
 class UpdateStockHandler {
 
@@ -137,7 +138,7 @@ class UpdateStockHandler {
                     case COUNT ->
                             reports.changeFor(
                                     wine.id(), newReports.getFirst(), wineUpdate.departures());
-                    case DIFFERENCES ->
+                    case DIFFERENCES, DELIVERIES ->
                             newReports.stream()
                                     .mapToInt(StockReport::quantity)
                                     .reduce(0, Math::addExact);
@@ -150,12 +151,7 @@ class UpdateStockHandler {
                             : Optional.empty();
         } else {
             reports.add(wine.id(), update.kind(), newReports);
-            sources =
-                    move(
-                            update,
-                            wine.id(),
-                            change,
-                            StockReportRepository.inLedger(update.kind(), newReports.getFirst()));
+            sources = move(update, wine.id(), change, newReports);
         }
         return change == 0
                 ? Optional.empty()
@@ -164,7 +160,8 @@ class UpdateStockHandler {
     }
 
     private Optional<PosSaleSources> move(
-            UpdateStock update, ProductId wine, int change, String reference) {
+            UpdateStock update, ProductId wine, int change, List<StockReport> newReports) {
+        var reference = StockReportRepository.inLedger(update.kind(), newReports.getFirst());
         boolean isCount = update.kind() == UpdateKind.COUNT;
         if (change < 0) {
             var sources =
@@ -182,12 +179,23 @@ class UpdateStockHandler {
             if (isCount) {
                 recordPosSaleHandler.addCounted(wine, change, reference, COUNTED);
             } else {
-                int found = reports.foundSince(wine, clock.instant().minus(TIME_TO_VOID));
+                int found = foundUnitsExplainedBy(update.kind(), wine, newReports);
                 recordPosSaleHandler.restock(wine, change, found, reference);
             }
             authors.recordAuthor(wine, StockMovement.Kind.CORRECTED, reference, update.by());
         }
         return Optional.empty();
+    }
+
+    /// A difference may correct the sale that found the units. A delivery explains only those that
+    /// were sold between its arrival and its report.
+    private int foundUnitsExplainedBy(
+            UpdateKind kind, ProductId wine, List<StockReport> newReports) {
+        if (kind == UpdateKind.DIFFERENCES) {
+            return reports.foundSince(wine, clock.instant().minus(TIME_TO_VOID));
+        }
+        var arrival = Collections.min(newReports.stream().map(StockReport::at).toList());
+        return Math.min(reports.foundSince(wine, arrival), reports.soldSince(wine, arrival));
     }
 
     private static void addResults(

@@ -50,9 +50,12 @@ final class WineMatcher {
             return new Match.None(Outcome.UNKNOWN);
         }
         var current = preferring(all, it -> !it.archived());
-        // A barcode that no single bottle has, not even an archived one, is the case's own.
+        // Cases are often listed with the barcode of their bottles, even if no single bottle is.
         boolean isOfBottle =
-                number.hasBarcodeOfBottle() || sharing.stream().anyMatch(it -> it.packSize() == 1);
+                number.hasBarcodeOfBottle()
+                        || sharing.stream().anyMatch(it -> it.packSize() == 1)
+                        || current.stream()
+                                .anyMatch(it -> it.packSize() > 1 && !it.barcodeOnCase());
         if (number.hasBarcodeOfCase() || !isOfBottle) {
             return only(current);
         }
@@ -78,6 +81,7 @@ final class WineMatcher {
             ProductId id,
             String sku,
             String barcode,
+            boolean barcodeOnCase,
             int packSize,
             boolean archived,
             String title) {

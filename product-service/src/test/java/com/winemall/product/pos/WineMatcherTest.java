@@ -23,8 +23,10 @@ class WineMatcherTest {
                             wine("new", "033333333333", 1, false),
                             wine("only-case", "44444444", 6, false),
                             wine("carton", "15555555555555", 6, false),
-                            wine("own-ean", "4006381333931", 6, false),
-                            wine("own-14", "05012345678900", 6, false),
+                            wine("bottles-ean", "5901234123457", 6, false),
+                            wine("gift-box", "9780201379624", 0, false),
+                            caseWithOwn("own-ean", "4006381333931"),
+                            caseWithOwn("own-14", "05012345678900"),
                             wine("gone", "7804320000001", 1, true),
                             wine("its-case", "7804320000001", 6, false),
                             wine("007", "", 1, false),
@@ -43,6 +45,9 @@ class WineMatcherTest {
                     next, 033333333333,   COUNT,       UNKNOWN
                     '',   44444444,       DIFFERENCES, AMBIGUOUS
                     '',   15555555555555, DIFFERENCES, carton
+                    '',   5901234123457,  DIFFERENCES, AMBIGUOUS
+                    '',   5901234123457,  COUNT,       AMBIGUOUS
+                    '',   9780201379624,  DIFFERENCES, gift-box
                     '',   4006381333931,  DIFFERENCES, own-ean
                     '',   4006381333931,  COUNT,       own-ean
                     '',   05012345678900, DIFFERENCES, own-14
@@ -68,6 +73,10 @@ class WineMatcherTest {
 
     private static Candidate wine(String sku, String barcode, int packSize, boolean archived) {
         return new Candidate(
-                new ProductId(UUID.randomUUID()), sku, barcode, packSize, archived, sku);
+                new ProductId(UUID.randomUUID()), sku, barcode, false, packSize, archived, sku);
+    }
+
+    private static Candidate caseWithOwn(String sku, String barcode) {
+        return new Candidate(new ProductId(UUID.randomUUID()), sku, barcode, true, 6, false, sku);
     }
 }

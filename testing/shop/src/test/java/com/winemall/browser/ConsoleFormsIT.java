@@ -280,6 +280,29 @@ class ConsoleFormsIT extends ConsoleTest {
     }
 
     @Test
+    void a_case_is_delivered_by_its_barcode_once_that_is_confirmed_to_be_on_its_box() {
+        var wine = merchant.addWine(1, Map.of("packSize", 6, "barcode", "5901234123457"));
+        open("/console/stock/" + wine.id());
+        button("Edit wine").click();
+        page.getByText("More: size").click();
+        page.getByLabel("It is on the box").check();
+        saveScreenshot("case-barcode");
+        button("Save").click();
+        assertThat(page.getByLabel("It is on the box")).isHidden();
+
+        open("/console/till-file");
+        page.locator("input[type=file]").setInputFiles(csv("EAN,Quantity\n5901234123457,2"));
+        page.getByLabel("Deliveries: 6").check();
+        page.getByLabel("Delivered at").fill(timeInput(shop.now()));
+        button("Preview changes").click();
+        button("Update stock").click();
+
+        assertThat(page.getByText("Stock updated.")).isVisible();
+        saveScreenshot("pos-delivery");
+        assertThat(merchant.stockOf(wine)).isEqualTo(available(3));
+    }
+
+    @Test
     void an_invalid_field_that_is_collapsed_is_expanded() {
         open("/console/new-wine");
         var more = page.getByText("More: size");
