@@ -27,6 +27,7 @@ provide() {
     korean-font) [ -n "$(fc-list :lang=ko 2>/dev/null)" ] || install_packages fontconfig fonts-noto-cjk ;;
     kube-apiserver) has kube-apiserver || from_conda kubernetes-server=1.34 kube-apiserver ;;
     kubectl) has kubectl || from_conda kubernetes-client=1.34 kubectl ;;
+    moto) has moto_server || from_conda moto=5.1 moto_server ;;
     # The documented configuration includes files from /etc/nginx, so this package is really installed.
     nginx | npm | openssl) has "$1" || install_packages "$1" ;;
     osv-scanner) has osv-scanner || from_conda osv-scanner=2 osv-scanner ;;

@@ -26,6 +26,7 @@ jobs:
           - simulations
           - mutations
           - invoices
+          - ses
           - commands
           - containers
           - dependencies

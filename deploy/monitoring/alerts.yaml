@@ -422,7 +422,7 @@ groups:
   - name: emails
     rules:
       - alert: EmailsDelayed
-        # Emails are sent within seconds, but 10,000 at once take twelve minutes at SES's 14 a second.
+        # Emails are sent within seconds, but 10,000 at once take twelve minutes at 14 a second.
         # Announcements, invitations, invoices and release reminders are bulk email with lower priority.
         expr: max by (namespace, kind) (winemall_email_oldest_age_seconds{namespace=~".*", kind!~"ANNOUNCEMENT|ACCOUNT_INVITATION|INVOICE_ISSUED|RELEASE_REMINDER"}) > 600
         for: 5m
@@ -438,6 +438,21 @@ groups:
         annotations:
           summary: "{{ $value | humanize }} emails of kind {{ $labels.kind }} failed in ten minutes"
           runbook_url: https://docs.example.com/runbook#emails-not-sent
+      - alert: EmailSandbox
+        expr: max by (namespace) (winemall_email_account_sandbox{namespace=~".*"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: "Amazon SES is in its sandbox, so customers get no emails"
+          runbook_url: https://docs.example.com/runbook#amazon-ses-account
+      - alert: EmailAccountUnreadable
+        expr: max by (namespace) (winemall_email_account_unreadable{namespace=~".*"}) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The quotas of the Amazon SES account cannot be read"
+          runbook_url: https://docs.example.com/runbook#amazon-ses-account
       - alert: EmailsInDoubt
         expr: max by (namespace) (winemall_email_in_doubt{namespace=~".*"}) > 0
         for: 5m

@@ -18366,7 +18366,8 @@ components:
         seconds:
           type: integer
           format: int64
-          description: "The sending duration at that rate, in seconds."
+          description: "The sending duration at that rate, in seconds, including any\
+            \ days of waiting for the daily quota."
         skipped:
           type: integer
           format: int32
@@ -21682,6 +21683,15 @@ components:
       type: object
       description: The email provider and the result of the last test email.
       properties:
+        account:
+          type: string
+          description: "The state of the Amazon SES account, at most a minute old.\
+            \ In the `SANDBOX`, only verified addresses get emails. Absent for other\
+            \ providers."
+          enum:
+          - PRODUCTION
+          - SANDBOX
+          - UNREADABLE
         bounced:
           type: boolean
           description: "Whether a bounce or complaint was reported for the address,\

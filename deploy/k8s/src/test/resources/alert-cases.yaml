@@ -677,6 +677,30 @@ tests:
           - exp_labels: {severity: warning, kind: PAID}
             exp_annotations: {summary: "10 emails of kind PAID failed in ten minutes"}
 
+  - name: "EmailSandbox: the shop moves to a region without production access"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_email_account_sandbox', values: 0 0 1 1}
+    alert_rule_test:
+      - {alertname: EmailSandbox, eval_time: 1m}
+      - alertname: EmailSandbox
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations: {summary: "Amazon SES is in its sandbox, so customers get no emails"}
+
+  - name: "EmailAccountUnreadable: the permission is missing"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_email_account_unreadable', values: 0 1x17}
+    alert_rule_test:
+      - {alertname: EmailAccountUnreadable, eval_time: 15m}
+      - alertname: EmailAccountUnreadable
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "The quotas of the Amazon SES account cannot be read"}
+
   - name: "EmailsInDoubt: emails wait for a decision"
     interval: 1m
     input_series:

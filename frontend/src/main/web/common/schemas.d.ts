@@ -2067,6 +2067,7 @@ export interface components {
             subject?: string;
         };
         EmailTest: {
+            account?: "PRODUCTION" | "SANDBOX" | "UNREADABLE";
             bounced: boolean;
             last?: components["schemas"]["EmailSummary"];
             provider: "NONE" | "SIMULATOR" | "SES" | "SMTP";

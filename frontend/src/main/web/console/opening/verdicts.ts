@@ -61,11 +61,13 @@ export function notices({ gaps, missingNotices }: Checklist) {
 
 export function email(test: Loaded<Api["EmailTest"]>): Verdict {
   if (!test.data) return checking(test);
-  const { provider, last, bounced } = test.data;
+  const { provider, account, last, bounced } = test.data;
   if (provider === "NONE") return toDo(words.noEmailProvider);
+  if (account === "SANDBOX") return toDo(words.sesSandbox);
   if (!last) return toDo(words.sendTestEmail);
   if (bounced) return toDo(words.emailBounced({ to: last.recipient ?? "" }));
   if (last.status === "SENT") {
+    if (account === "UNREADABLE" && provider === "SES") return toDo(words.sesUnreadable);
     return done(
       words.emailSent({ to: last.recipient ?? "" }),
       provider === "SIMULATOR" && words.simulated({ isTrial: shop.trial }),

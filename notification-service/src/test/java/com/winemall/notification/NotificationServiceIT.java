@@ -758,6 +758,22 @@ class NotificationServiceIT {
     }
 
     @Test
+    void the_checklist_and_the_metrics_show_a_sandbox() {
+        SES.setAccount(SesServer.Account.SANDBOX);
+        try {
+            sending.readAccount();
+
+            assertThat(get("/api/opening/email").at("/account").asString()).isEqualTo("SANDBOX");
+            assertThat(text("/actuator/prometheus"))
+                    .containsPattern("winemall_email_account_sandbox\\{[^}]*} 1\\.0");
+        } finally {
+            SES.setAccount(SesServer.Account.UNLIMITED);
+            sending.readAccount();
+        }
+        assertThat(get("/api/opening/email").at("/account").asString()).isEqualTo("PRODUCTION");
+    }
+
+    @Test
     void an_outcome_delivered_again_is_one_email() {
         var other = newOrder();
         USERS.send(registered("Jane", "en"));
@@ -1255,7 +1271,7 @@ class NotificationServiceIT {
         awaitListed(next, "SENT");
         assertThat(failed.at("/attempts").asInt()).isEqualTo(1);
         assertThat(failed.at("/lastError").asString())
-                .isEqualTo("MessageRejected: Email address is not verified: <recipient>");
+                .isEqualTo("MessageRejected: Email to <recipient> contains a virus");
         assertThat(list("?status=FAILED&size=100").toString()).contains(order.toString());
     }
 

@@ -26,7 +26,8 @@ record SesEvent(
     private static final Pattern UUID_FORMAT =
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
-    /// Empty for deliveries, opened emails and other events.
+    /// Empty for deliveries, opened emails and other events, and for a recipient's report that an
+    /// email is not spam, which SES also calls a complaint.
     Optional<EmailFeedback> feedback() {
         var type = notificationType == null ? eventType : notificationType;
         if ("Bounce".equals(type) && bounce != null) {
@@ -40,7 +41,9 @@ record SesEvent(
                             bounce.bounceType(),
                             bounce.bounceSubType()));
         }
-        if ("Complaint".equals(type) && complaint != null) {
+        if ("Complaint".equals(type)
+                && complaint != null
+                && !"not-spam".equals(complaint.complaintFeedbackType())) {
             return Optional.of(
                     feedback(
                             EmailFeedback.Kind.COMPLAINT,

@@ -46,7 +46,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 class SnsMessageVerifier {
 
-    /// SNS tries to deliver a message for an hour.
+    /// SNS retries for a minute by default, and for at most an hour with a delivery policy.
     static final Duration AGE_MAX = Duration.ofHours(2);
 
     private static final Logger log = LoggerFactory.getLogger(SnsMessageVerifier.class);

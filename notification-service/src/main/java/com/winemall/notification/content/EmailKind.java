@@ -166,6 +166,11 @@ public enum EmailKind {
         return type.isAssignableFrom(contentType);
     }
 
+    /// Returns whether the merchant sends this kind to many customers who have not asked for it.
+    public boolean isBulk() {
+        return this == ANNOUNCEMENT || this == ACCOUNT_INVITATION;
+    }
+
     /// Returns whether a duplicate does less harm than a loss, as for the emails about an order,
     /// money or a login. Marketing is sent at most once.
     public boolean isResentInDoubt() {

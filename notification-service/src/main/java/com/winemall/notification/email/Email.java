@@ -48,7 +48,7 @@ public record Email(
         /// Unless the shop is busy, an invoice is issued within this time of the payment.
         private static final Duration INVOICING = Duration.ofSeconds(20);
 
-        /// Five emails per second leave most of a new SES account's rate of 14 to other emails.
+        /// Five emails per second leave most of a typical SES account's rate of 14 to other emails.
         private static final Duration PER_WAITLIST_POSITION = Duration.ofMillis(200);
 
         private static final int WAITLIST_POSITIONS_AT_ONCE = 50;

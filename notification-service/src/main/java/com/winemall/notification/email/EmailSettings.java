@@ -16,8 +16,8 @@ import org.springframework.validation.annotation.Validated;
 /// @param from the sender's address, see `FromAddress`; the provider has to accept it
 /// @param staffLanguage the language of staff emails; defaults to the shop's primary language
 /// @param pickupReminderLead how long before the pick-up deadline a reminder is sent
-/// @param perSecond the rate limit in emails per second across all instances; a new SES account
-///   allows 14
+/// @param perSecond the rate limit in emails per second across all instances; see
+///   [SendingLimitCache#perSecond]
 /// @param beyondShareMax the maximum number of emails per customer per day beyond their share of
 ///   the queue
 /// @param lease how long an instance may take for an email that it has claimed
@@ -28,7 +28,7 @@ public record EmailSettings(
         @Nullable String from,
         @Nullable Language staffLanguage,
         @DefaultValue("3d") Duration pickupReminderLead,
-        @DefaultValue("14") @DecimalMin("0.1") @DecimalMax("10000") double perSecond,
+        @DecimalMin("0.1") @DecimalMax("10000") @Nullable Double perSecond,
         @DefaultValue("200") @PositiveOrZero int beyondShareMax,
         @DefaultValue("60s") Duration lease,
         @DefaultValue("10s") Duration sendTimeout,
@@ -39,11 +39,6 @@ public record EmailSettings(
             throw new IllegalArgumentException(
                     "winemall.email.lease has to be at least twice winemall.email.send-timeout");
         }
-    }
-
-    /// Returns how long this many emails take at the configured rate.
-    public Duration timeToSend(long emails) {
-        return Duration.ofSeconds((long) Math.ceil(emails / perSecond));
     }
 
     /// Returns the language of emails to staff. Unless it is set, it is the shop's main language.

@@ -1,5 +1,7 @@
 package com.winemall.notification.history;
 
+import com.winemall.notification.email.SendingLimitCache.AccountStatus;
+import com.winemall.notification.email.SendingLimitCache;
 import com.winemall.notification.content.StaffEmail;
 import com.winemall.notification.email.Addressee;
 import com.winemall.notification.email.Email;
@@ -43,12 +45,17 @@ class TestEmailController {
 
     private final EmailRepository emails;
     private final EmailQueryRepository queries;
+    private final SendingLimitCache limits;
     private final Providers.Email provider;
 
     TestEmailController(
-            EmailRepository emails, EmailQueryRepository queries, Environment environment) {
+            EmailRepository emails,
+            EmailQueryRepository queries,
+            SendingLimitCache limits,
+            Environment environment) {
         this.emails = emails;
         this.queries = queries;
+        this.limits = limits;
         this.provider = Providers.of(environment).email();
     }
 
@@ -64,7 +71,8 @@ class TestEmailController {
         var newest =
                 queries.list(EmailQueryRepository.Filter.ofCause(CAUSE), new Paging(0, 1, null));
         var last = newest.isEmpty() ? null : newest.getFirst();
-        return new EmailTest(provider, last, last != null && queries.isSuppressed(last.id()));
+        return new EmailTest(
+                provider, limits.status(), last, last != null && queries.isSuppressed(last.id()));
     }
 
     @Operation(
@@ -96,8 +104,14 @@ class TestEmailController {
     /// The email provider and the result of the last test email.
     ///
     /// @param provider the configured email provider
+    /// @param account the state of the Amazon SES account, at most a minute old. In the `SANDBOX`,
+    ///   only verified addresses get emails. Absent for other providers
     /// @param last the last test email; absent if none was requested
     /// @param bounced whether a bounce or complaint was reported for the address, which can happen
     ///   after the provider accepts the email
-    record EmailTest(Providers.Email provider, @Nullable EmailSummary last, boolean bounced) {}
+    record EmailTest(
+            Providers.Email provider,
+            @Nullable AccountStatus account,
+            @Nullable EmailSummary last,
+            boolean bounced) {}
 }

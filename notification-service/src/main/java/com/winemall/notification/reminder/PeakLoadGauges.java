@@ -3,7 +3,7 @@ package com.winemall.notification.reminder;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.SaleId;
-import com.winemall.notification.email.EmailSettings;
+import com.winemall.notification.email.SendingLimitCache;
 import com.winemall.notification.lookup.LookupClient;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.clients.api.SaleLookup;
@@ -36,7 +36,7 @@ public class PeakLoadGauges implements RetentionPolicyProvider {
     private final JdbcClient jdbc;
     private final ReminderRepository reminders;
     private final LookupClient lookups;
-    private final EmailSettings emails;
+    private final SendingLimitCache limits;
     private final CurrentSettings currentSettings;
     private final Clock clock;
 
@@ -46,7 +46,7 @@ public class PeakLoadGauges implements RetentionPolicyProvider {
             JdbcClient jdbc,
             ReminderRepository reminders,
             LookupClient lookups,
-            EmailSettings emails,
+            SendingLimitCache limits,
             CurrentSettings currentSettings,
             Clock clock,
             GaugePoller gauges,
@@ -54,7 +54,7 @@ public class PeakLoadGauges implements RetentionPolicyProvider {
         this.jdbc = jdbc;
         this.reminders = reminders;
         this.lookups = lookups;
-        this.emails = emails;
+        this.limits = limits;
         this.currentSettings = currentSettings;
         this.clock = clock;
         Gauge.builder("winemall.peak.releases", () -> forecast.releases()).register(meters);
@@ -93,7 +93,7 @@ public class PeakLoadGauges implements RetentionPolicyProvider {
 
     private void storeIfNear(SaleLookup release) {
         long customers = reminders.countSubscribers(release.id(), release.wines());
-        new ReminderPlan(release, emails.timeToSend(customers), clock.instant())
+        new ReminderPlan(release, limits.timeToSend(customers), clock.instant())
                 .peakUntil(currentSettings.get().timesToPay().paymentWindow())
                 .ifPresent(end -> store(release.id(), customers, end));
     }

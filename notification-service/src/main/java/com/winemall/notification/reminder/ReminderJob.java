@@ -8,7 +8,7 @@ import com.winemall.notification.email.Addressee;
 import com.winemall.notification.email.Email;
 import com.winemall.notification.email.EmailLockRepository;
 import com.winemall.notification.email.EmailRepository;
-import com.winemall.notification.email.EmailSettings;
+import com.winemall.notification.email.SendingLimitCache;
 import com.winemall.notification.email.UnsentEmailRepository;
 import com.winemall.notification.lookup.LookupClient;
 import com.winemall.notification.lookup.SaleContentFactory;
@@ -43,7 +43,7 @@ public class ReminderJob {
     private final LookupClient lookups;
     private final EmailRepository emails;
     private final UnsentEmailRepository unsentEmails;
-    private final EmailSettings settings;
+    private final SendingLimitCache limits;
     private final TransactionOperations transaction;
     private final Clock clock;
     private final EmailLockRepository locks;
@@ -53,7 +53,7 @@ public class ReminderJob {
             LookupClient lookups,
             EmailRepository emails,
             UnsentEmailRepository unsentEmails,
-            EmailSettings settings,
+            SendingLimitCache limits,
             TransactionOperations transaction,
             Clock clock,
             EmailLockRepository locks) {
@@ -61,7 +61,7 @@ public class ReminderJob {
         this.lookups = lookups;
         this.emails = emails;
         this.unsentEmails = unsentEmails;
-        this.settings = settings;
+        this.limits = limits;
         this.transaction = transaction;
         this.clock = clock;
         this.locks = locks;
@@ -85,7 +85,7 @@ public class ReminderJob {
 
     private void remind(SaleLookup release) {
         long subscribers = reminders.countSubscribers(release.id(), release.wines());
-        var plan = new ReminderPlan(release, settings.timeToSend(subscribers), clock.instant());
+        var plan = new ReminderPlan(release, limits.timeToSend(subscribers), clock.instant());
         List<FeaturedWine> wines =
                 subscribers > 0 ? SaleContentFactory.featured(release, lookups) : List.of();
         transaction.executeWithoutResult(_ -> {

@@ -1,5 +1,6 @@
 package com.winemall.notification.sending;
 
+import com.winemall.notification.email.SendingLimitCache;
 import static com.winemall.starter.database.jdbc.SqlArrays.longs;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
@@ -214,20 +215,21 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     private final JdbcClient jdbc;
     private final EmailSettings settings;
     private final CurrentSettings currentSettings;
-    private final Duration slotLength;
+    private final SendingLimitCache limits;
     private final EmailQuotaLimiter quotas;
     private final Clock clock;
 
     EmailClaimRepository(
             NamedParameterJdbcOperations statements,
             EmailSettings settings,
+            SendingLimitCache limits,
             CurrentSettings currentSettings,
             Clock clock) {
         this.statements = statements;
         this.jdbc = JdbcClient.create(statements);
         this.settings = settings;
         this.currentSettings = currentSettings;
-        this.slotLength = Duration.ofNanos(Math.round(1e9 / settings.perSecond()));
+        this.limits = limits;
         this.quotas = new EmailQuotaLimiter(jdbc, settings, clock);
         this.clock = clock;
     }
@@ -242,9 +244,10 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     ///
     /// Call this outside a transaction, so that no shared lock is held across a round trip.
     List<ClaimedEmail> claim(int max) {
+        var slotLength = Duration.ofNanos(Math.round(1e9 / limits.perSecond()));
         var parameters =
                 new MapSqlParameterSource()
-                        .addValue("kinds", EmailKind.NAMES.toArray(String[]::new))
+                        .addValue("kinds", limits.sendableKinds().toArray(String[]::new))
                         .addValue(
                                 "needingConsent", EmailKind.NEEDING_CONSENT.toArray(String[]::new))
                         .addValue("offers", texts(EmailKind.OFFERS, kind -> kind))
@@ -255,17 +258,24 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                         .addValue("lease", settings.lease().toMillis());
         var rows =
                 Objects.requireNonNull(
-                        statements.execute(BEGIN_CLAIM + CLAIM, parameters, this::readClaimed));
+                        statements.execute(
+                                BEGIN_CLAIM + CLAIM,
+                                parameters,
+                                it -> readClaimed(it, slotLength)));
+        limits.countClaimed(rows.size());
         var emails = rows.stream().map(ClaimedRow::email).toList();
         boolean hasQuota = rows.stream().anyMatch(ClaimedRow::hasQuota);
         return hasQuota ? quotas.withdrawExcess(emails) : emails;
     }
 
-    private List<ClaimedRow> readClaimed(PreparedStatement statement) throws SQLException {
+    private List<ClaimedRow> readClaimed(PreparedStatement statement, Duration slotLength)
+            throws SQLException {
         statement.execute();
         statement.getMoreResults();
         try (var rows = statement.getResultSet()) {
-            return new RowMapperResultSetExtractor<>(this::claimedRow).extractData(rows);
+            return new RowMapperResultSetExtractor<>(
+                            (row, slot) -> claimedRow(row, slotLength.multipliedBy(slot)))
+                    .extractData(rows);
         }
     }
 
@@ -342,7 +352,8 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                 .list();
     }
 
-    /// Stores what came of attempts. Like [#startSending], it skips the emails that are locked.
+    /// Stores what came of attempts. Like [#startSending], it skips the emails that are locked. An
+    /// email that is [held][SendResult.Held] keeps all its retries.
     ///
     /// @return the emails that were still claimed
     Set<EmailId> finish(List<Attempt> attempts) {
@@ -363,6 +374,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                             update email m
                             set status = attempt.status,
                                 claim = null,
+                                attempts = case when attempt.is_held then 1 else m.attempts end,
                                 submitted_at = case attempt.status when 'IN_DOUBT' then m.submitted_at end,
                                 due_at = :now + attempt.retry_in * interval '1 millisecond',
                                 language = attempt.language,
@@ -377,9 +389,10 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                                 sent_at = case when attempt.status = 'SENT' then :now else m.sent_at end
                             from unnest(:ids::uuid[], :claims::uuid[], :statuses::text[],
                                         :languages::text[], :subjects::text[], :errors::text[],
-                                        :messages::text[], :retries::bigint[], :texts::text[])
+                                        :messages::text[], :retries::bigint[], :texts::text[],
+                                        :held::boolean[])
                                  as attempt (id, claim, status, language, subject, error, message_id, retry_in,
-                                         text)
+                                         text, is_held)
                             join locked using (id)
                             where m.id = attempt.id and m.claim = attempt.claim
                             returning m.id, m.cause,
@@ -396,6 +409,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                 .param("languages", texts(attempts, it -> it.email().recipient().language().code()))
                 .param("subjects", texts(attempts, Attempt::subject))
                 .param("texts", texts(attempts, Attempt::text))
+                .param("held", texts(attempts, it -> it.result() instanceof SendResult.Held))
                 .param("errors", texts(attempts, Attempt::error))
                 .param("messages", texts(attempts, Attempt::messageId))
                 .param("retries", longs(attempts, attempt -> attempt.retryIn().toMillis()))
@@ -403,11 +417,11 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                 .set();
     }
 
-    private ClaimedRow claimedRow(ResultSet row, int slot) throws SQLException {
-        return new ClaimedRow(claimed(row, slot), row.getBoolean("has_quota"));
+    private ClaimedRow claimedRow(ResultSet row, Duration slotStart) throws SQLException {
+        return new ClaimedRow(claimed(row, slotStart), row.getBoolean("has_quota"));
     }
 
-    private ClaimedEmail claimed(ResultSet row, int slot) throws SQLException {
+    private ClaimedEmail claimed(ResultSet row, Duration slotStart) throws SQLException {
         var customer = row.getObject("customer_id", UUID.class);
         var language = row.getString("language");
         return new ClaimedEmail(
@@ -427,7 +441,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                         row.getBoolean("guest")),
                 row.getString("content"),
                 row.getInt("attempts"),
-                slotLength.multipliedBy(slot).plusNanos(row.getLong("wait_nanos")));
+                slotStart.plusNanos(row.getLong("wait_nanos")));
     }
 
     /// @param hasQuota whether [EmailQuotaLimiter] may have to count the email
@@ -439,7 +453,8 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     ///
     /// @param subject the subject line; null if rendering failed
     /// @param text the body kept for staff; null except for order emails
-    /// @param retryIn the delay until the next attempt; used only if the email was postponed
+    /// @param retryIn the delay until the next attempt; used only if the email was postponed or
+    ///   held
     record Attempt(
             ClaimedEmail email,
             @Nullable String subject,
@@ -450,7 +465,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
         EmailStatus status() {
             return switch (result) {
                 case SendResult.Sent _ -> EmailStatus.SENT;
-                case SendResult.Postponed _ -> EmailStatus.PENDING;
+                case SendResult.Postponed _, SendResult.Held _ -> EmailStatus.PENDING;
                 case SendResult.Failed _, SendResult.Bounced _ -> EmailStatus.FAILED;
                 case SendResult.InDoubt _ -> EmailStatus.IN_DOUBT;
             };
@@ -464,6 +479,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
             return switch (result) {
                 case SendResult.Sent _ -> null;
                 case SendResult.Postponed(var reason) -> reason;
+                case SendResult.Held(var reason) -> reason;
                 case SendResult.Failed(var reason) -> reason;
                 case SendResult.Bounced(var reason) -> reason;
                 case SendResult.InDoubt(var reason) -> reason;

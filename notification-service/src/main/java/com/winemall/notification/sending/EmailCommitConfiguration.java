@@ -20,10 +20,11 @@ class EmailCommitConfiguration {
     private static final int BATCH_MAX = 200;
     private static final Linger LINGER = Linger.fixed(Duration.ofMillis(25));
 
-    /// With these attempts, an email is tried for about a day.
+    /// With these attempts, an email is tried for 25 hours, which outlasts a provider's daily
+    /// quota.
     @Bean
     static Backoff emailBackoff() {
-        return new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(2), 720);
+        return new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(2), 1_000);
     }
 
     /// Returns false if the email is locked or may not be sent; see

@@ -211,11 +211,11 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
         switch (attempt.result()) {
             case SendResult.Sent(var messageId) ->
                     logged(email, Level.INFO).addKeyValue("messageId", messageId).log("email sent");
-            case SendResult.Postponed(var reason) ->
+            case SendResult.Postponed _, SendResult.Held _ ->
                     logged(email, Level.WARN)
                             .addKeyValue("attempts", email.attempts())
                             .addKeyValue("retryIn", attempt.retryIn())
-                            .addKeyValue("reason", reason)
+                            .addKeyValue("reason", attempt.error())
                             .log("email not sent; will be retried");
             case SendResult.Failed(var reason) ->
                     logged(email, Level.ERROR).addKeyValue("reason", reason).log("email failed");
@@ -240,6 +240,9 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
             ClaimedEmail email, @Nullable RenderedEmail rendered, SendResult result) {
         var subject = rendered == null ? null : rendered.subject();
         var text = rendered == null ? null : rendered.textForStaff();
+        if (result instanceof SendResult.Held) {
+            return new Attempt(email, subject, text, result, backoff.max());
+        }
         if (!(result instanceof SendResult.Postponed(var reason))) {
             return new Attempt(email, subject, text, result, Duration.ZERO);
         }

@@ -152,6 +152,15 @@ class BounceIT {
     }
 
     @Test
+    void a_report_that_an_email_is_not_spam_suppresses_nothing() {
+        var notSpam = complaint(address).replace("abuse", "not-spam");
+
+        is(204, null, SNS.signed(notification(notSpam)));
+
+        assertThat(suppressions("")).isEmpty();
+    }
+
+    @Test
     void an_address_with_a_complaint_gets_no_emails() {
         isKnown();
 

@@ -1,17 +1,11 @@
 package com.winemall.notification.email;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class EmailSettingsTest {
-
-    @Test
-    void the_default_rate_is_that_of_a_new_ses_account() {
-        assertThat(TestSettings.with(Map.of()).perSecond()).isEqualTo(14);
-    }
 
     @Test
     void a_lease_is_longer_than_a_call() {

@@ -1,5 +1,6 @@
 package com.winemall.notification.sending;
 
+import com.winemall.notification.email.SendingLimitCache;
 import static com.winemall.notification.email.SomeEmails.emailTo;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
@@ -261,6 +262,7 @@ class EmailDeliveryJobIT {
                 new EmailClaimRepository(
                         database.statements,
                         settings,
+                        new SendingLimitCache(settings),
                         () -> TestSettings.KOREAN_SHOP,
                         TestClock.RUNNING) {
                     @Override
@@ -508,6 +510,7 @@ class EmailDeliveryJobIT {
                 new EmailClaimRepository(
                         database.statements,
                         settings,
+                        new SendingLimitCache(settings),
                         () -> TestSettings.KOREAN_SHOP,
                         TestClock.RUNNING) {
                     @Override

@@ -10,9 +10,15 @@ import org.springframework.boot.test.context.TestComponent;
 public class EmailSending {
 
     private final EmailDeliveryJob emailDeliveryJob;
+    private final ProviderAccountJob providerAccountJob;
 
-    EmailSending(EmailDeliveryJob emailDeliveryJob) {
+    EmailSending(EmailDeliveryJob emailDeliveryJob, ProviderAccountJob providerAccountJob) {
         this.emailDeliveryJob = emailDeliveryJob;
+        this.providerAccountJob = providerAccountJob;
+    }
+
+    public void readAccount() {
+        providerAccountJob.read();
     }
 
     /// Waits for a condition, and sends the emails that are due whenever it does not hold yet.

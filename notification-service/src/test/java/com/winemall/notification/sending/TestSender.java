@@ -1,5 +1,6 @@
 package com.winemall.notification.sending;
 
+import com.winemall.notification.email.SendingLimitCache;
 import com.winemall.notification.email.EmailDatabase;
 import com.winemall.notification.email.EmailSettings;
 import com.winemall.notification.email.TestSettings;
@@ -94,8 +95,17 @@ final class TestSender implements AutoCloseable {
     }
 
     static EmailClaimRepository claims(EmailDatabase database, EmailSettings settings) {
+        return claims(database, settings, new SendingLimitCache(settings));
+    }
+
+    static EmailClaimRepository claims(
+            EmailDatabase database, EmailSettings settings, SendingLimitCache limits) {
         return new EmailClaimRepository(
-                database.statements, settings, () -> TestSettings.KOREAN_SHOP, TestClock.RUNNING);
+                database.statements,
+                settings,
+                limits,
+                () -> TestSettings.KOREAN_SHOP,
+                TestClock.RUNNING);
     }
 
     double count(String result) {

@@ -75,6 +75,12 @@ public record AlertRule(
                             "PaymentLedgerMismatch",
                             ofMinutes(2),
                             above("winemall.payment.differences", 0)),
+                    critical("EmailSandbox", ZERO, above("winemall.email.account.sandbox", 0)),
+                    new AlertRule(
+                            "EmailAccountUnreadable",
+                            false,
+                            ofMinutes(15),
+                            above("winemall.email.account.unreadable", 0)),
                     critical("BackupStale", ZERO, above("winemall.backup.stale", 0)),
                     new AlertRule(
                             "BackupNotOffSite",

@@ -1,5 +1,9 @@
 package com.winemall.notification.provider.ses;
 
+import software.amazon.awssdk.services.sesv2.model.GetAccountRequest;
+import java.util.regex.Pattern;
+import java.util.Optional;
+import com.winemall.notification.email.ProviderAccount;
 import com.winemall.notification.email.EmailSettings;
 import com.winemall.notification.provider.EmailGateway;
 import com.winemall.notification.provider.FromAddress;
@@ -31,6 +35,10 @@ class SesEmailGateway implements EmailGateway {
 
     private static final String UTF_8 = "UTF-8";
 
+    /// Only the message distinguishes these errors from throttling, and from a rejected content.
+    private static final Pattern ACCOUNT_LIMIT =
+            Pattern.compile("Daily message quota exceeded|Email address (is )?not verified");
+
     private final SesV2Client ses;
     private final SesSettings settings;
     private final FromAddress from;
@@ -53,17 +61,41 @@ class SesEmailGateway implements EmailGateway {
         try {
             var response = transmission.observe(() -> ses.sendEmail(request(email)));
             return new SendResult.Sent(response.messageId());
-        } catch (MessageRejectedException | BadRequestException e) {
-            return new SendResult.Failed(reason(e, email));
         } catch (SesV2Exception e) {
-            // Other errors concern the account or are temporary, so the email itself may succeed
-            // later.
-            return new SendResult.Postponed(reason(e, email));
+            return rejection(e, email.reason(describe(e)));
         } catch (SdkException e) {
+            var reason = email.reason(describe(e));
             return transmission.hasStarted()
-                    ? new SendResult.InDoubt(reason(e, email))
-                    : new SendResult.Postponed(reason(e, email));
+                    ? new SendResult.InDoubt(reason)
+                    : new SendResult.Postponed(reason);
         }
+    }
+
+    @Override
+    public Optional<ProviderAccount> account() {
+        try {
+            var account = ses.getAccount(GetAccountRequest.builder().build());
+            var quota = account.sendQuota();
+            long dailyQuota = quota.max24HourSend().longValue();
+            return Optional.of(
+                    new ProviderAccount(
+                            !account.productionAccessEnabled(),
+                            Math.max(1, quota.maxSendRate()),
+                            dailyQuota < 0 ? null : dailyQuota,
+                            quota.sentLast24Hours().longValue()));
+        } catch (SdkException e) {
+            throw new AccountUnreadableException(describe(e));
+        }
+    }
+
+    private static SendResult rejection(SesV2Exception e, String reason) {
+        if (ACCOUNT_LIMIT.matcher(reason).find()) {
+            return new SendResult.Held(reason);
+        }
+        // Other errors concern the account or are temporary, so the email itself may succeed later.
+        return e instanceof MessageRejectedException || e instanceof BadRequestException
+                ? new SendResult.Failed(reason)
+                : new SendResult.Postponed(reason);
     }
 
     private SendEmailRequest request(RenderedEmail email) {
@@ -121,13 +153,11 @@ class SesEmailGateway implements EmailGateway {
         return Content.builder().data(text).charset(UTF_8).build();
     }
 
-    private static String reason(SdkException e, RenderedEmail email) {
-        var message =
-                e instanceof SesV2Exception response && response.awsErrorDetails() != null
-                        ? response.awsErrorDetails().errorCode()
-                                + ": "
-                                + response.awsErrorDetails().errorMessage()
-                        : e.getClass().getSimpleName() + ": " + e.getMessage();
-        return email.reason(message);
+    private static String describe(SdkException e) {
+        return e instanceof SesV2Exception response && response.awsErrorDetails() != null
+                ? response.awsErrorDetails().errorCode()
+                        + ": "
+                        + response.awsErrorDetails().errorMessage()
+                : e.getClass().getSimpleName() + ": " + e.getMessage();
     }
 }

@@ -41,6 +41,9 @@ final class Transmission {
 
         @Override
         public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
+            if (!CURRENT.isBound()) {
+                return http.prepareRequest(request);
+            }
             var body = request.contentStreamProvider().orElseThrow();
             return http.prepareRequest(
                     HttpExecuteRequest.builder()

@@ -1,5 +1,7 @@
 package com.winemall.notification.provider.ses;
 
+import com.winemall.notification.provider.EmailGateway;
+import com.winemall.notification.email.ProviderAccount;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -168,6 +170,41 @@ class SesEmailGatewayTest {
 
         assertThat(result).isEqualTo(new SendResult.Postponed(type + ": Not now"));
         assertThat(server.requestsTo(ADDRESS)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "429, TooManyRequestsException, Daily message quota exceeded.",
+        "400, ThrottlingException, Daily message quota exceeded",
+        "400, LimitExceededException, Daily message quota exceeded.",
+        "400, MessageRejected, Email address is not verified."
+    })
+    void an_email_waits_for_the_daily_quota_and_for_the_end_of_the_sandbox(
+            int status, String type, String message) {
+        server.plan(ADDRESS, new Response.Fail(status, type, message));
+
+        var result = gateway(server.uri(), "10s").send(EMAIL);
+
+        assertThat(result).isEqualTo(new SendResult.Held(type + ": " + message));
+    }
+
+    @Test
+    void the_account_has_its_state_and_its_quotas() {
+        var gateway = gateway(server.uri(), "10s");
+        assertThat(gateway.account()).contains(new ProviderAccount(false, 10_000, null, 0));
+
+        server.setAccount(SesServer.Account.SANDBOX);
+
+        assertThat(gateway.account()).contains(new ProviderAccount(true, 1, 200L, 3));
+    }
+
+    @Test
+    void a_key_that_may_only_send_cannot_read_the_account() {
+        server.setAccount(null);
+
+        assertThatThrownBy(gateway(server.uri(), "10s")::account)
+                .isInstanceOf(EmailGateway.AccountUnreadableException.class)
+                .hasMessage("AccessDeniedException: not authorized: ses:GetAccount");
     }
 
     @Test

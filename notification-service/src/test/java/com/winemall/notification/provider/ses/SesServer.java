@@ -1,5 +1,6 @@
 package com.winemall.notification.provider.ses;
 
+import org.jspecify.annotations.Nullable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -20,8 +21,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Implements SES v2's `POST /v2/email/outbound-emails`. It accepts every email, unless a test
-/// plans other responses for an address.
+/// Implements SES v2's `SendEmail` and `GetAccount`. It accepts every email, unless a test plans
+/// other responses for an address.
 public final class SesServer implements AutoCloseable {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -30,6 +31,8 @@ public final class SesServer implements AutoCloseable {
     private final AtomicInteger accepted = new AtomicInteger();
     private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
     private final Map<String, Queue<Response>> plans = new ConcurrentHashMap<>();
+
+    private volatile @Nullable Account account = Account.UNLIMITED;
 
     public SesServer() {
         try {
@@ -40,6 +43,7 @@ public final class SesServer implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         server.createContext("/v2/email/outbound-emails", this::handle);
+        server.createContext("/v2/email/account", this::describeAccount);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.start();
     }
@@ -52,6 +56,11 @@ public final class SesServer implements AutoCloseable {
     public void plan(String address, Response... responses) {
         plans.computeIfAbsent(address, _ -> new ConcurrentLinkedQueue<>())
                 .addAll(List.of(responses));
+    }
+
+    /// @param other null if the credentials may not read the account
+    public void setAccount(@Nullable Account other) {
+        account = other;
     }
 
     /// All requests for this address, whatever the response was.
@@ -104,11 +113,37 @@ public final class SesServer implements AutoCloseable {
         }
     }
 
+    private void describeAccount(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            var present = account;
+            if (present == null) {
+                exchange.getResponseHeaders().set("x-amzn-ErrorType", "AccessDeniedException");
+                write(exchange, 403, "{\"message\":\"not authorized: ses:GetAccount\"}");
+            } else {
+                write(exchange, 200, present.json());
+            }
+        }
+    }
+
     private static void write(HttpExchange exchange, int status, String json) throws IOException {
         var bytes = json.getBytes(UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(status, bytes.length);
         exchange.getResponseBody().write(bytes);
+    }
+
+    public record Account(boolean production, double perSecond, double dailyQuota, double sent) {
+
+        public static final Account UNLIMITED = new Account(true, 10_000, -1, 0);
+        public static final Account SANDBOX = new Account(false, 1, 200, 3);
+
+        private String json() {
+            return """
+            {"ProductionAccessEnabled":%s,"SendingEnabled":true,
+             "SendQuota":{"MaxSendRate":%s,"Max24HourSend":%s,"SentLast24Hours":%s}}
+            """
+                    .formatted(production, perSecond, dailyQuota, sent);
+        }
     }
 
     /// What SES does with a request.
@@ -120,7 +155,7 @@ public final class SesServer implements AutoCloseable {
         Response BREAK = new Fail(500, "InternalServiceErrorException", "Try again later.");
 
         static Response reject(String address) {
-            return new Fail(400, "MessageRejected", "Email address is not verified: " + address);
+            return new Fail(400, "MessageRejected", "Email to " + address + " contains a virus");
         }
 
         record Accept() implements Response {}

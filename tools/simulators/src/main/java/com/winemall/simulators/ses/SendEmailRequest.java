@@ -1,5 +1,6 @@
 package com.winemall.simulators.ses;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import java.time.Instant;
@@ -29,6 +30,7 @@ record SendEmailRequest(JsonNode body) {
             throw new BadRequestException(
                     "An email has from 1 to " + RECIPIENTS_MAX + " recipients");
         }
+        body.path("ReplyToAddresses").forEach(replyTo -> address(replyTo.asString("")));
         var from = body.path("FromEmailAddress").asString(String.join(",", content.from()));
         return new ReceivedEmail(
                 UUID.randomUUID(),
@@ -105,6 +107,9 @@ record SendEmailRequest(JsonNode body) {
         try {
             var address = new InternetAddress(text);
             address.validate();
+            if (!US_ASCII.newEncoder().canEncode(address.getAddress())) {
+                throw new BadRequestException("An address must be 7-bit ASCII");
+            }
             return address.getAddress();
         } catch (AddressException e) {
             throw new BadRequestException(String.valueOf(e.getMessage()));

@@ -21,16 +21,19 @@ import tools.jackson.databind.JsonNode;
 class SesController {
 
     private final EmailRepository emails;
+    private final AccountLimiter account;
     private final FeedbackPublisher feedback;
     private final FaultInjector faultInjector;
     private final Clock clock;
 
     SesController(
             EmailRepository emails,
+            AccountLimiter account,
             FeedbackPublisher feedback,
             FaultInjector faultInjector,
             Clock clock) {
         this.emails = emails;
+        this.account = account;
         this.feedback = feedback;
         this.faultInjector = faultInjector;
         this.clock = clock;
@@ -40,6 +43,7 @@ class SesController {
     Map<String, UUID> send(@RequestBody JsonNode body) {
         faultInjector.apply();
         var email = new SendEmailRequest(body).email(clock.instant());
+        account.count(email);
         emails.add(email);
         feedback.report(email);
         return Map.of("MessageId", email.id());
@@ -48,6 +52,11 @@ class SesController {
     @ExceptionHandler
     ResponseEntity<Map<String, String>> rejected(BadRequestException e) {
         return error(HttpStatus.BAD_REQUEST, "BadRequestException", String.valueOf(e.getMessage()));
+    }
+
+    @ExceptionHandler
+    ResponseEntity<Map<String, String>> limited(AccountLimitException e) {
+        return error(e.status, e.type, String.valueOf(e.getMessage()));
     }
 
     @ExceptionHandler

@@ -55,6 +55,51 @@ class SesSimulatorTest {
     @BeforeEach
     void reset() {
         simulator.reset();
+        changeAccount("{\"sandbox\":false,\"perSecond\":10000,\"dailyQuota\":-1}");
+    }
+
+    @Test
+    void a_sandbox_sends_only_to_verified_recipients() {
+        changeAccount("{\"sandbox\":true,\"verified\":[\"kim@example.com\"]}");
+
+        assertThat(errorOfEmailTo("kim@example.com")).isEmpty();
+        assertThat(errorOfEmailTo("lee@example.com")).startsWith("Email address is not verified.");
+        assertThat(account().path("ProductionAccessEnabled").asBoolean(true)).isFalse();
+    }
+
+    @Test
+    void the_daily_quota_is_enforced_and_reported() {
+        changeAccount("{\"perSecond\":14,\"dailyQuota\":1}");
+
+        assertThat(errorOfEmailTo("kim@example.com")).isEmpty();
+        assertThat(errorOfEmailTo("kim@example.com")).isEqualTo("Daily message quota exceeded.");
+        assertThat(account().path("SendQuota"))
+                .isEqualTo(
+                        JSON.readTree(
+                                """
+                                {"Max24HourSend":1.0,"MaxSendRate":14.0,"SentLast24Hours":1.0}
+                                """));
+    }
+
+    @Test
+    void a_reply_address_that_is_not_ascii_stops_the_email() {
+        var email = email("kim@example.com", "subject", "text", null);
+        email.putArray("ReplyToAddresses").add("contact@château.example");
+
+        assertThat(simulator.call("POST", OUTBOUND, email.toString()).status()).isEqualTo(400);
+    }
+
+    private static void changeAccount(String fields) {
+        assertThat(simulator.call("PUT", "/account", fields).status()).isEqualTo(200);
+    }
+
+    private static JsonNode account() {
+        return simulator.call("GET", "/v2/email/account").body();
+    }
+
+    private static String errorOfEmailTo(String address) {
+        var email = email(address, "subject", "text", null).toString();
+        return simulator.call("POST", OUTBOUND, email).body().path("message").asString("");
     }
 
     @Test
