@@ -8643,6 +8643,8 @@ components:
         - KEY_CREATED
         - KEYS_REVOKED
         - KEYS_KEPT
+        - KEYS_ORPHANED
+        - KEY_ADOPTED
         - STAFF_INVITED
         - ROLE_CHANGED
         - ROLE_REMOVED

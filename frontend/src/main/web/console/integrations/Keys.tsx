@@ -18,6 +18,24 @@ const ROLES = ["CELLAR", "SUPPORT", "ACCOUNTING"] as const;
 
 const when = (at: string) => dayAndTime(at, date);
 
+type Key = Api["ApiKey"];
+
+const hasExpired = ({ expiresAt }: Key) => !!expiresAt && Date.parse(expiresAt) <= now();
+
+const Adoption = ({ of: { id, name }, onAdopted }: { of: Key; onAdopted: (key: Key) => void }) => (
+  <div class="notice warning">
+    <p>{text.apiKeys.orphaned}</p>
+    <ConfirmButton
+      label={text.apiKeys.adopt}
+      title={text.apiKeys.adoptTitle({ name })}
+      cancelLabel={text.keep}
+      action={() => call("POST", apiPath("/api/keys/{id}/adoption", { id })).then(onAdopted)}
+    >
+      <p>{text.apiKeys.adoptDetail}</p>
+    </ConfirmButton>
+  </div>
+);
+
 export function Keys() {
   const words = text.apiKeys;
   return (
@@ -28,10 +46,23 @@ export function Keys() {
       columns={[
         { title: text.name, cell: ({ name }) => name },
         { title: text.role, cell: ({ roles }) => roles.map((role) => text.roles[role]).join(", ") },
-        { title: words.created, cell: (key) => `${date(key.createdAt)} · ${key.createdBy}` },
+        {
+          title: words.created,
+          cell: ({ createdAt, createdBy, adoptedBy }) =>
+            [date(createdAt), createdBy, adoptedBy && words.adoptedBy({ name: adoptedBy })]
+              .filter(Boolean)
+              .join(" · "),
+        },
         {
           title: words.validUntil,
-          cell: (key) => (key.expiresAt ? when(key.expiresAt) : words.noEnd),
+          cell: (key, update) => (
+            <>
+              {key.expiresAt ? when(key.expiresAt) : words.noEnd}
+              {key.orphanedAt && !key.revokedBy && !hasExpired(key) && (
+                <Adoption of={key} onAdopted={update} />
+              )}
+            </>
+          ),
         },
         {
           title: words.lastUsed,
@@ -42,7 +73,7 @@ export function Keys() {
           cell: (key, update) =>
             key.revokedBy ? (
               words.revokedBy({ name: key.revokedBy })
-            ) : key.expiresAt && Date.parse(key.expiresAt) <= now() ? (
+            ) : hasExpired(key) ? (
               words.expired
             ) : (
               <ConfirmButton

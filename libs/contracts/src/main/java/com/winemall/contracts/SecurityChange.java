@@ -8,6 +8,10 @@ public enum SecurityChange {
     KEYS_REVOKED,
     /// An administrator's account was recovered, and these API keys are still valid.
     KEYS_KEPT,
+    /// The administrator of these API keys has lost that role. They expire within a day, unless
+    /// another administrator adopts them.
+    KEYS_ORPHANED,
+    KEY_ADOPTED,
     STAFF_INVITED,
     ROLE_CHANGED,
     ROLE_REMOVED,

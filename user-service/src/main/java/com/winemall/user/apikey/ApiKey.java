@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// @param createdAt the creation time
 /// @param createdBy the name of the administrator who created the key
 /// @param expiresAt the expiry time; absent if the key does not expire
+/// @param orphanedAt when the key's administrator was found to have lost that role. The key expires
+///   within a day of this time, unless an administrator adopts it
+/// @param adoptedBy the name of the administrator who last adopted the key
 /// @param lastUsedAt when the key was last used, accurate to a minute
 /// @param revokedAt when the key was revoked
 /// @param revokedBy who revoked the key
@@ -24,6 +27,8 @@ record ApiKey(
         Instant createdAt,
         String createdBy,
         @Nullable Instant expiresAt,
+        @Nullable Instant orphanedAt,
+        @Nullable String adoptedBy,
         @Nullable Instant lastUsedAt,
         @Nullable Instant revokedAt,
         @Nullable String revokedBy) {}

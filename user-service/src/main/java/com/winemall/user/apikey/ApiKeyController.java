@@ -98,6 +98,27 @@ class ApiKeyController {
 
     /// @param id the API key ID
     @Operation(
+            summary = "Adopt an API key",
+            description =
+                    """
+                    A key whose administrator has lost that role has `orphanedAt`, and expires within
+                    a day. Adopting it restores its `expiresAt`, and keeps its secret. Any other
+                    valid key is returned unchanged. Requires a login within the last five minutes
+                    (step-up authentication).
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"401 INSUFFICIENT_USER_AUTHENTICATION", "404 NOT_FOUND"})
+    @PostMapping("/{id}/adoption")
+    ApiKey adopt(Caller caller, @PathVariable UUID id) {
+        StepUpRequiredException.check(clock.instant());
+        return keys.adopt(id, caller)
+                .orElseThrow(() ->
+                        new ProblemException(
+                                CommonProblem.NOT_FOUND, "No valid API key has the id " + id));
+    }
+
+    /// @param id the API key ID
+    @Operation(
             summary = "Revoke an API key",
             description = "The key stops working within a second or two.")
     @RolesAllowed("ADMIN")

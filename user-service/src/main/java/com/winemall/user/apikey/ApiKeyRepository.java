@@ -39,8 +39,11 @@ public class ApiKeyRepository {
     private static final Duration RECENT = Duration.ofDays(7);
 
     private static final String COLUMNS =
-            "id, name, roles, created_at, created_by, expires_at, last_used_at, revoked_at, revoked_by";
-    private static final String IS_VALID =
+            """
+            id, name, roles, created_at, created_by, expires_at, orphaned_at, adopted_by,
+            last_used_at, revoked_at, revoked_by\
+            """;
+    static final String IS_VALID =
             "revoked_at is null and (expires_at is null or expires_at > :now)";
 
     private final SecurityChangePublisher securityChanges;
@@ -94,13 +97,47 @@ public class ApiKeyRepository {
         return id;
     }
 
-    /// Revokes the keys that an administrator has made in the last seven days, and reports to all
-    /// administrators which keys these were, and which keys of the shop are still valid.
+    /// Makes the administrator responsible for an orphaned key, and restores its expiry time. A key
+    /// that is not orphaned stays as it is.
+    ///
+    /// @return empty if the key is unknown, revoked or expired
+    Optional<ApiKey> adopt(UUID id, Caller administrator) {
+        administrators.lock(administrator.id());
+        int adopted =
+                jdbc.sql(
+                                """
+                                update api_key
+                                set creator_id = :adopter, adopted_by = :by, adopted_at = :now,
+                                    expires_at = planned_expires_at, planned_expires_at = null,
+                                    orphaned_at = null
+                                where id = :id and orphaned_at is not null and %s
+                                """
+                                        .formatted(IS_VALID))
+                        .param("adopter", administrator.id().value())
+                        .param("by", administrator.name())
+                        .param("now", utc(clock.instant()))
+                        .param("id", id)
+                        .update();
+        var key = valid("id = :id", Map.of("id", id)).stream().findAny();
+        if (adopted > 0 && key.isPresent()) {
+            securityChanges.report(
+                    SecurityChange.KEY_ADOPTED,
+                    administrator.id(),
+                    List.of(key.get().name()),
+                    key.get().roles());
+            SecurityLog.about(administrator.id()).addKeyValue("keyId", id).log("API key adopted");
+        }
+        return key;
+    }
+
+    /// Revokes the keys that an administrator has created or adopted in the last seven days, and
+    /// reports to all administrators which keys these were, and which keys of the shop are still
+    /// valid.
     public void revokeRecentOf(User administrator) {
         var now = clock.instant();
         var recent =
                 valid(
-                        "creator_id = :creator and created_at > :since",
+                        "creator_id = :creator and coalesce(adopted_at, created_at) > :since",
                         Map.of(
                                 "creator",
                                 administrator.id().value(),

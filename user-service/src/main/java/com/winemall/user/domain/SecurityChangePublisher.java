@@ -45,6 +45,14 @@ public class SecurityChangePublisher {
                 user.role() == Role.ADMIN ? user.id() : null);
     }
 
+    /// Reports what follows from the departure of an administrator, whose account may be deleted.
+    public void reportOfFormer(
+            SecurityChange change, CustomerId administrator, String name, List<String> subjects) {
+        events.publishRequest(
+                new SecurityChangeMade(
+                        administrator, 0, name, change, subjects, List.of(), null, clock.instant()));
+    }
+
     private void publish(
             SecurityChange change,
             CustomerId by,

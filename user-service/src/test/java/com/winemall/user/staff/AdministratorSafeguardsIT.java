@@ -4,6 +4,7 @@ import static com.winemall.user.Api.PASSWORD;
 import static com.winemall.user.Api.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.SecurityChange;
 import com.winemall.contracts.user.LinkRequest.SecurityChangeMade;
@@ -16,6 +17,7 @@ import com.winemall.user.Api.Account;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -151,6 +153,58 @@ class AdministratorSafeguardsIT {
         assertThat(subjectsOf(SecurityChange.KEYS_KEPT))
                 .contains(oldName, "Books")
                 .doesNotContain("Backup");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lost role", "deletion"})
+    void the_keys_of_a_former_administrator_end_after_a_day_unless_they_are_adopted(String method) {
+        var forgotten = createKey("Backup", logIn());
+        var needed = createKey("Till", logIn());
+        clock.advance(Duration.ofDays(8));
+        var staleLogin = bearer(api.administratorToken());
+
+        assertThat(recover(method).status()).isIn(200, 204);
+
+        await().until(() -> !subjectsOf(SecurityChange.KEYS_ORPHANED).isEmpty());
+        assertThat(subjectsOf(SecurityChange.KEYS_ORPHANED)).containsExactly("Backup", "Till");
+        clock.advance(Duration.ofMinutes(6));
+        assertThat(adopt(needed, staleLogin).outcome()).isEqualTo(STEP_UP);
+        clock.advance(Duration.ofHours(23));
+        assertThat(exchange(forgotten.text("key")).json().has("accessToken")).isTrue();
+        var adopted = adopt(needed, bearer(api.administratorToken()));
+        assertThat(adopted.json().propertyNames())
+                .contains("adoptedBy")
+                .doesNotContain("orphanedAt", "expiresAt");
+        clock.advance(Duration.ofHours(1));
+        assertThat(exchange(forgotten.text("key")).body()).isEqualTo("{}");
+        assertThat(exchange(needed.text("key")).json().has("accessToken")).isTrue();
+        assertThat(adopt(forgotten, bearer(api.administratorToken())).outcome())
+                .isEqualTo("404 NOT_FOUND");
+    }
+
+    @Test
+    void an_adoption_restores_the_planned_expiry_and_counts_as_recent_in_a_recovery() {
+        var end = clock.instant().plus(Duration.ofDays(30)).truncatedTo(ChronoUnit.SECONDS);
+        var predecessor = aUserWith("ADMIN");
+        var key =
+                api.post(
+                        "/api/keys",
+                        Map.of("name", "Till", "roles", List.of("CELLAR"), "expiresAt", end),
+                        bearer(api.login(predecessor.email(), PASSWORD).text("accessToken")));
+        clock.advance(Duration.ofDays(8));
+        setRole(predecessor, "SUPPORT");
+        var login = logIn();
+
+        var adopted = await().until(() -> adopt(key, login), it -> it.json().has("adoptedBy"));
+
+        assertThat(adopted.text("expiresAt")).isEqualTo(end.toString());
+        assertThat(subjectsOf(SecurityChange.KEY_ADOPTED)).containsExactly("Till");
+        recover("new password");
+        assertThat(exchange(key.text("key")).body()).isEqualTo("{}");
+    }
+
+    private Api.Response adopt(Api.Response key, String[] caller) {
+        return api.post("/api/keys/" + key.text("id") + "/adoption", Map.of(), caller);
     }
 
     private Api.Response recover(String method) {
