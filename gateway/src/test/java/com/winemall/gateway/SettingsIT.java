@@ -13,6 +13,8 @@ import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.LegalText;
 import com.winemall.settings.LegalTexts;
 import com.winemall.settings.MicroCacheRequest;
+import com.winemall.settings.Opening;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -20,9 +22,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 @GatewayTest
 class SettingsIT {
@@ -129,15 +134,95 @@ class SettingsIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/api/products",
+                "/api/products/facets",
+                "/api/%70roducts/1",
+                "/api/products/1/photo/a",
+                "/api/mixed-cases",
+                "/api/sales",
+                "/api/sales/1/story",
+                "/api/coupon-campaigns?size=100"
+            })
+    void only_staff_read_the_catalogue_before_the_opening(String path) {
+        assertThat(client.get(path, "Sec-Fetch-Site", "same-origin").status()).isEqualTo(200);
+
+        hideTheShop();
+
+        var staff = Tokens.until(Instant.now().plusSeconds(600), Client.newCustomer(), "CELLAR");
+        assertThat(
+                        client.get(path, "Cookie", "access=" + staff, "Sec-Fetch-Site", "same-origin")
+                                .status())
+                .isEqualTo(200);
+        assertThat(
+                        List.of(
+                                client.get(path),
+                                client.get(path, "Sec-Fetch-Site", "same-origin"),
+                                client.getAsCustomer(path)))
+                .allSatisfy(SettingsIT::assertNotOpen);
+    }
+
+    @Test
+    void before_the_opening_customers_get_no_quote_and_no_coupon_but_can_withdraw() {
+        var customer = "Bearer " + Tokens.of(Client.newCustomer());
+        var claims = "/api/coupon-campaigns/" + UUID.randomUUID() + "/claims";
+
+        hideTheShop();
+
+        assertNotOpen(client.post("/api/price-quotes"));
+        assertNotOpen(client.post(claims, "Authorization", customer));
+        var withdrawal = client.to(claims + "/me").header("Authorization", customer).DELETE();
+        assertThat(client.send(withdrawal).status()).isEqualTo(200);
+        assertThat(client.getAsCustomer("/api/orders").status()).isEqualTo(200);
+    }
+
+    @Test
+    void no_page_sitemap_or_websocket_shows_a_sale_before_the_opening() {
+        var id = UUID.randomUUID().toString();
+        var sale = "/api/sales/" + id;
+        var state = Map.of("id", id, "productId", id, "name", "Secret cuvée");
+        ORDERS.script(sale, _ -> Mono.just(state));
+        try (var early = TestWebSocket.ofVisitor(port, "/api/live").watching(sale)) {
+            early.await("resource", it -> it.has("body"));
+
+            hideTheShop();
+
+            early.await("resource", it -> !it.has("body"));
+        }
+        try (var late = TestWebSocket.ofUser(port, Tokens.ofAnAdult(Client.newCustomer()))) {
+            late.watching(sale, "/api/holiday").await("resource");
+            assertThat(late.frames("resource")).noneMatch(it -> it.toString().contains(id));
+        }
+        assertThat(client.get("/sales/" + id).body()).doesNotContain("Secret cuvée");
+        assertThat(client.get("/sitemap.xml").body()).doesNotContain("/sales/", "/products/");
+    }
+
+    private static void assertNotOpen(Client.Response response) {
+        assertThat(response.status()).isEqualTo(409);
+        assertThat(response.json().get("code").asString()).isEqualTo("SHOP_NOT_OPEN");
+    }
+
+    private void hideTheShop() {
+        publish(
+                ORDERS,
+                JsonMapper.shared().createObjectNode().putPOJO("opening", new Opening(false)));
+    }
+
     private void publish(FakeService by, Branding branding, LegalTexts texts, AgeRule age) {
-        long version = settings.get().version() + 1;
-        by.storeSettings(
+        publish(
+                by,
                 JsonMapper.shared()
                         .createObjectNode()
-                        .put("version", version)
                         .putPOJO("branding", branding)
                         .putPOJO("texts", texts)
                         .putPOJO("age", age));
+    }
+
+    private void publish(FakeService by, ObjectNode sections) {
+        long version = settings.get().version() + 1;
+        by.storeSettings(sections.put("version", version));
         await().until(() -> settings.get().version() == version);
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.gateway.access.Authenticator;
 import com.winemall.gateway.access.Identity;
+import com.winemall.gateway.access.OpeningFilter;
 import com.winemall.gateway.access.RateLimiter;
 import com.winemall.gateway.access.RateLimiter.Permit;
 import com.winemall.gateway.batching.EntryBatchQueue.Waiting;
@@ -45,6 +46,7 @@ public class EntryService {
     private final Map<PoolKind, EntryBatchQueue> queues = new EnumMap<>(PoolKind.class);
     private final Map<PoolKind, Quota> places = new EnumMap<>(PoolKind.class);
     private final Authenticator authenticator;
+    private final OpeningFilter opening;
     private final RateLimiter limits;
     private final ProblemWriter problems;
     private final LoadMonitor load;
@@ -52,12 +54,14 @@ public class EntryService {
     EntryService(
             EntryBatchClient batches,
             Authenticator authenticator,
+            OpeningFilter opening,
             RateLimiter limits,
             QuotaFactory quotas,
             ProblemWriter problems,
             LoadMonitor load,
             Clock clock) {
         this.authenticator = authenticator;
+        this.opening = opening;
         this.limits = limits;
         this.problems = problems;
         this.load = load;
@@ -146,6 +150,11 @@ public class EntryService {
                             GatewayProblem.UNAUTHENTICATED,
                             Identity.InvalidToken.REJECTION_DETAIL,
                             null));
+        }
+        if (identity instanceof Identity.Customer(var token) && !opening.admits(token)) {
+            return Mono.just(
+                    new EntryOutcome.Rejected(
+                            GatewayProblem.SHOP_NOT_OPEN, OpeningFilter.REJECTION_DETAIL, null));
         }
         if (waiting.entry().isTooLarge()) {
             var detail = "The body, the key or the ticket is too long for an entry";

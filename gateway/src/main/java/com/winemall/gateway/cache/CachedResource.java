@@ -26,7 +26,7 @@ enum CachedResource {
     enum Audience {
         ALL,
         USERS,
-        /// All visitors, or only adults and staff if the age check is `ACCESS`.
+        /// All visitors of an open shop, or only adults and staff if the age check is `ACCESS`.
         CATALOGUE
     }
 

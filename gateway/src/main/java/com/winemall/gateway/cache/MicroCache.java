@@ -111,7 +111,12 @@ public class MicroCache {
         };
     }
 
+    /// The catalogue of a shop that is not open is never cached: staff read it from the services.
     private boolean mayRead(CachedResource resource, AccessLevel reader) {
+        if (resource.audience == CachedResource.Audience.CATALOGUE
+                && !settings.get().opening().open()) {
+            return false;
+        }
         if (!needsLogin(resource)) {
             return true;
         }

@@ -13,6 +13,7 @@ public enum GatewayProblem {
     METHOD_NOT_ALLOWED(HttpStatus.METHOD_NOT_ALLOWED, "Method not allowed"),
     NOT_ACCEPTABLE(HttpStatus.NOT_ACCEPTABLE, "No acceptable media type"),
     REQUEST_TIMEOUT(HttpStatus.REQUEST_TIMEOUT, "The request took too long to arrive"),
+    SHOP_NOT_OPEN(HttpStatus.CONFLICT, "The shop has not opened yet"),
     PAYLOAD_TOO_LARGE(HttpStatus.CONTENT_TOO_LARGE, "The request body is too large"),
     UNSUPPORTED_MEDIA_TYPE(HttpStatus.UNSUPPORTED_MEDIA_TYPE, "The request body must be JSON"),
     TOO_MANY_REQUESTS(HttpStatus.TOO_MANY_REQUESTS, "Too many requests"),
@@ -34,7 +35,7 @@ public enum GatewayProblem {
     /// The problem for a status that the framework chose.
     static GatewayProblem of(HttpStatusCode status) {
         return Stream.of(values())
-                .filter(problem -> problem.status.isSameCodeAs(status))
+                .filter(problem -> problem != SHOP_NOT_OPEN && problem.status.isSameCodeAs(status))
                 .findFirst()
                 .orElse(status.is4xxClientError() ? INVALID_REQUEST : INTERNAL_ERROR);
     }

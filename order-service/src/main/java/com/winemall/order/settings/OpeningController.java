@@ -23,7 +23,7 @@ class OpeningController {
             description =
                     """
                     All `gaps` must be resolved before the shop first opens. Until it is open,
-                    orders, entries and allocation requests from non-staff callers fail with
+                    only staff and API keys can read the catalogue and order. Other callers get
                     `SHOP_NOT_OPEN`.
                     """)
     @RolesAllowed("ADMIN")

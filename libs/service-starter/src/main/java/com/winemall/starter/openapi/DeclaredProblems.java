@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.method.HandlerMethod;
 
 /// Lists the problems that an operation can return, each as a status and a code.
@@ -36,7 +37,7 @@ final class DeclaredProblems {
     private DeclaredProblems() {}
 
     /// Returns those besides [#COMMON]: the [ProblemCodes] of the method and of its annotations,
-    /// and that of the adult check.
+    /// and those that guard the catalogue.
     ///
     /// @param path the method's pattern, such as `/api/orders/{id}`
     static SortedSet<String> of(HandlerMethod handler, String path) {
@@ -46,6 +47,9 @@ final class DeclaredProblems {
         if (AdultCheckInterceptor.guardsCatalogueAt(path)
                 && !Collections.disjoint(AccessRules.rolesOf(handler), OPEN_TO_CUSTOMERS)) {
             problems.add("403 ADULT_CHECK_REQUIRED");
+            if (!handler.hasMethodAnnotation(DeleteMapping.class)) {
+                problems.add("409 SHOP_NOT_OPEN");
+            }
         }
         return problems;
     }

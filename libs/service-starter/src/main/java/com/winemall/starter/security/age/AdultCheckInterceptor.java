@@ -1,10 +1,10 @@
 package com.winemall.starter.security.age;
 
 import com.winemall.settings.AdultsOnly;
+import com.winemall.settings.CataloguePaths;
 import com.winemall.starter.web.Caller;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.util.stream.Stream;
 import org.springframework.util.AntPathMatcher;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
@@ -15,14 +15,6 @@ import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 public final class AdultCheckInterceptor implements HandlerInterceptor {
 
     private static final String ORDERING = "/api/orders";
-    private static final String[] CATALOGUE = {
-        "/api/products/**",
-        "/api/mixed-cases/**",
-        "/api/price-quotes",
-        "/api/sales/**",
-        "/api/allocations/**",
-        "/api/coupon-campaigns/**"
-    };
 
     private final AgeCheck age;
     private final boolean forOrdering;
@@ -35,12 +27,12 @@ public final class AdultCheckInterceptor implements HandlerInterceptor {
     /// Returns whether a customer's request for this path needs proof of age while the adult check
     /// is `ACCESS`.
     public static boolean guardsCatalogueAt(String path) {
-        return Stream.of(CATALOGUE).anyMatch(pattern -> new AntPathMatcher().match(pattern, path));
+        return CataloguePaths.PATTERNS.stream().anyMatch(pattern -> new AntPathMatcher().match(pattern, path));
     }
 
     static void register(InterceptorRegistry registry, AgeCheck age) {
         registry.addInterceptor(new AdultCheckInterceptor(age, true)).addPathPatterns(ORDERING);
-        registry.addInterceptor(new AdultCheckInterceptor(age, false)).addPathPatterns(CATALOGUE);
+        registry.addInterceptor(new AdultCheckInterceptor(age, false)).addPathPatterns(CataloguePaths.PATTERNS);
     }
 
     @Override
