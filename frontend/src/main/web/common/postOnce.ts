@@ -62,8 +62,7 @@ export async function retryWhileUnavailable<T>(
     try {
       return await send();
     } catch (error) {
-      if (error instanceof RejectedError && error.problem.code !== "REQUEST_IN_PROGRESS")
-        throw error;
+      if (error instanceof RejectedError) throw error;
       if (attempt === attempts)
         throw error instanceof UnavailableError ? error : new UnavailableError();
       const seconds = Math.max(attempt, (error as UnavailableError).retryAfter ?? 0);

@@ -1,7 +1,7 @@
 import type { Api } from "./api";
 import type { ResponseOf, BodyOf, Method, NoOthers, PathFor } from "./apiPath";
 import { observe } from "./clock";
-import { storedKey } from "./idempotencyKey";
+import { storedKey, withKey } from "./idempotencyKey";
 import { language } from "./language";
 import { createStore } from "./store";
 
@@ -133,9 +133,13 @@ async function send(method: string, path: string, init?: RequestInit): Promise<R
     if (time) observe(time, sent, Date.now());
     return response;
   } catch {
-    outage.set(true);
-    throw new UnavailableError();
+    return unreachable();
   }
+}
+
+function unreachable(): never {
+  outage.set(true);
+  throw new UnavailableError();
 }
 
 /** Prompts the user to log in again, and returns whether they have. Only the console has this. */
@@ -175,7 +179,11 @@ export const call: <M extends Method, P extends PathFor<M>, Body extends BodyOf<
 
 /** Only for functions like [call], whose own signature checks the path and the body. */
 export async function uncheckedCall(method: Method, path: string, options: Call = {}) {
-  const text = await requestText(method, path, options);
+  const request = (headers = {}) =>
+    requestText(method, path, { ...options, headers: { ...headers, ...options.headers } });
+  const text = await (method === "GET"
+    ? request()
+    : withKey([method, path, options.body], (key) => request({ "Idempotency-Key": key })));
   if (method !== "GET") ownChanges.set(ownChanges.get() + 1);
   return text ? JSON.parse(text) : undefined;
 }
@@ -206,7 +214,7 @@ async function requestFile(method: string, path: string, options: Call): Promise
     response = await send(method, path, init);
   }
   if (needsStepUp(response) && (await stepUp.prompt?.())) response = await send(method, path, init);
-  const body = await response.blob();
+  const body = await response.blob().catch(unreachable);
   if (response.ok) {
     outage.set(false);
     return body;
@@ -223,8 +231,9 @@ async function requestFile(method: string, path: string, options: Call): Promise
  * the shop.
  */
 export function failureOf(problem: Problem, retryAfter?: number) {
-  // A payment that has to wait for others is retried as after an outage, but the shop is up.
-  if (problem.behindOtherPayments) return new UnavailableError(retryAfter);
+  // The shop is up, but the request has to wait for other payments or for its own first attempt.
+  if (problem.behindOtherPayments || problem.code === "REQUEST_IN_PROGRESS")
+    return new UnavailableError(retryAfter);
   if (problem.code === "SERVICE_UNAVAILABLE" || (problem.status >= 502 && !problem.code)) {
     outage.set(true);
     return new UnavailableError(retryAfter);

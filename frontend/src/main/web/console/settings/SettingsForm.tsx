@@ -4,6 +4,7 @@ import type { BodyOf } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { fieldsOf, type Fields } from "../../common/Field";
 import { deadline } from "../../common/format";
+import { retryWhileUnavailable } from "../../common/postOnce";
 import { call, type Problem } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
@@ -88,9 +89,10 @@ export function SettingsForm<S extends SectionName>(props: Props<S>) {
   const [isSaved, setSaved] = useState(false);
   const currentView = draft.base;
   const last = lastChangeOf(currentView, section);
-  const newer = changesIn(latest.view).find(
-    (it) => it && it.version > currentView.settings.version,
-  );
+  // After a save without a response, the newer change may be that save. A retry finds out.
+  const newer =
+    problem?.code !== "UNREACHABLE" &&
+    changesIn(latest.view).find((it) => it && it.version > currentView.settings.version);
 
   const discard = () => {
     draft.discard();
@@ -105,7 +107,8 @@ export function SettingsForm<S extends SectionName>(props: Props<S>) {
     } as Edit<SectionName>;
     const path = PATHS[section as SectionName];
     void run(async () => {
-      const saved = await draft.save(() => call("PUT", path, { body }).finally(latest.reload));
+      const send = () => call("PUT", path, { body });
+      const saved = await draft.save(() => retryWhileUnavailable(send).finally(latest.reload));
       setSaved(true);
       await onSaved?.(saved.settings);
     });

@@ -10,9 +10,7 @@ const PAUSE_SECONDS_MAX = 5;
 
 /** `LOGIN_LOCKED` has the status 429 too, but is final, and is shown to the customer. */
 const isTemporary = (error: unknown): error is UnavailableError | RejectedError =>
-  error instanceof UnavailableError ||
-  (error instanceof RejectedError &&
-    ["TOO_MANY_REQUESTS", "REQUEST_IN_PROGRESS"].includes(error.problem.code));
+  error instanceof UnavailableError || isLimited(error);
 
 const isLimited = (error: unknown): error is RejectedError =>
   isRejection(error, "TOO_MANY_REQUESTS");

@@ -10,6 +10,7 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.idempotency.SafeToRepeat;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.PermitAll;
@@ -61,6 +62,7 @@ class DiscountQuoteController {
         "409 DISCOUNT_CODE_NOT_YET_VALID",
         "409 DISCOUNT_CODE_USED_UP"
     })
+    @SafeToRepeat
     @PostMapping("/api/discount-codes/quotes")
     DiscountQuote quote(
             @Nullable Caller caller,

@@ -23,11 +23,14 @@ import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.IdempotencyService;
+import com.winemall.starter.web.idempotency.SafeToRepeat;
+import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import com.winemall.test.RunningClock;
 import com.winemall.tokens.Role;
 import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -176,12 +179,35 @@ class TestService {
         }
 
         @RolesAllowed("**")
+        @TakesIdempotencyKey
         @RequestMapping(
                 path = {"/effects", "/other-effects"},
                 method = {RequestMethod.POST, RequestMethod.PUT})
         ResponseEntity<?> create(
                 Caller caller, HttpServletRequest request, @Valid @RequestBody NewEffect body) {
             return idempotency.once(caller, request, body, () -> created(body));
+        }
+
+        /// Knows nothing of idempotency keys, like most endpoints.
+        @RolesAllowed("**")
+        @PostMapping("/plain-effects")
+        ResponseEntity<?> createPlainly(@Valid @RequestBody NewEffect body) {
+            return transaction.execute(_ -> created(body));
+        }
+
+        @PermitAll
+        @PostMapping("/open/plain-effects")
+        ResponseEntity<?> createPublicly(
+                @Valid @RequestBody NewEffect body, HttpServletResponse response) {
+            response.addHeader("Set-Cookie", "session=" + UUID.randomUUID());
+            return createPlainly(body);
+        }
+
+        @PermitAll
+        @SafeToRepeat
+        @PostMapping("/open/repeated-effects")
+        ResponseEntity<?> createEachTime(@Valid @RequestBody NewEffect body) {
+            return createPlainly(body);
         }
 
         private ResponseEntity<?> created(NewEffect body) {

@@ -13,6 +13,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.idempotency.SafeToRepeat;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.PermitAll;
 import jakarta.validation.Valid;
@@ -58,6 +59,7 @@ class PriceQuoteController {
                     contains all its wines.
                     """)
     @PermitAll
+    @SafeToRepeat
     @PostMapping("/api/price-quotes")
     PriceQuote quote(@Nullable Caller caller, @Valid @RequestBody PriceQuoteRequest body) {
         var now = clock.instant();

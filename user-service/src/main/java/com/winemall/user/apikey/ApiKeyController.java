@@ -62,7 +62,6 @@ class ApiKeyController {
         return keys.newestFirst(paging);
     }
 
-    /// It takes no `Idempotency-Key`, because the stored response would contain the key.
     @Operation(
             summary = "Create an API key",
             description =

@@ -3,6 +3,7 @@ package com.winemall.user.login;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.ProblemCodes;
+import com.winemall.starter.web.idempotency.SafeToRepeat;
 import com.winemall.user.login.LoginHandler.TokenPair;
 import com.winemall.user.session.SessionRepository;
 import io.swagger.v3.oas.annotations.Operation;
@@ -51,6 +52,7 @@ class AuthController {
         "403 ACCOUNT_BLOCKED",
         "429 LOGIN_LOCKED"
     })
+    @SafeToRepeat
     @PostMapping("/login")
     TokenPair login(@Valid @RequestBody Credentials body, HttpServletRequest request) {
         return handler.login(body, ClientNetwork.of(request));
@@ -66,6 +68,7 @@ class AuthController {
                     """)
     @PermitAll
     @ProblemCodes({"401 BAD_CREDENTIALS", "401 REFRESH_REUSED"})
+    @SafeToRepeat
     @PostMapping("/refresh")
     TokenPair refresh(@Valid @RequestBody RefreshToken body) {
         return refreshes.refresh(body.refreshToken(), false, null);
@@ -75,6 +78,7 @@ class AuthController {
             summary = "Log out",
             description = "Revokes the refresh token's session and its access tokens.")
     @PermitAll
+    @SafeToRepeat
     @PostMapping("/logout")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void logout(@Valid @RequestBody RefreshToken body) {

@@ -5,6 +5,7 @@ import com.winemall.settings.Languages;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.idempotency.SafeToRepeat;
 import com.winemall.user.UserProblem;
 import com.winemall.user.account.GuestSignUp;
 import com.winemall.user.account.LinkSignUp;
@@ -65,6 +66,7 @@ class GuestController {
                     """)
     @PermitAll
     @ProblemCodes("403 PROOF_REQUIRED")
+    @SafeToRepeat
     @PostMapping("/api/session/guest")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void signUpAsGuest(

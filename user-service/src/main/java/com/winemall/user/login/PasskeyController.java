@@ -6,6 +6,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.idempotency.SafeToRepeat;
 import com.winemall.tokens.Revocation;
 import com.winemall.user.domain.Reauthentication;
 import com.winemall.user.passkey.NewPasskey;
@@ -70,6 +71,7 @@ class PasskeyController {
                     response. A challenge is single-use and expires after 10 minutes.
                     """)
     @PermitAll
+    @SafeToRepeat
     @PostMapping(LOGIN + "/challenge")
     PasskeyChallenge beginLogin() {
         return new PasskeyChallenge(handler.challengeToLogIn(), relyingParty.id());

@@ -5,6 +5,7 @@ import com.winemall.contracts.Language;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
+import com.winemall.starter.web.idempotency.SafeToRepeat;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.PasswordVerifier;
 import com.winemall.user.domain.PersonName;
@@ -85,6 +86,7 @@ class ProviderController {
                     """)
     @PermitAll
     @ProblemCodes({"404 NOT_FOUND", "503 PROVIDER_UNAVAILABLE"})
+    @SafeToRepeat
     @PostMapping("/api/session/providers/{id}")
     ProviderPage beginAtProvider(
             @PathVariable String id, HttpServletRequest request, HttpServletResponse response) {

@@ -5,6 +5,7 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.IdempotencyKey;
+import com.winemall.starter.web.idempotency.SafeToRepeat;
 import com.winemall.user.UserProblem;
 import com.winemall.user.session.SessionRepository;
 import io.swagger.v3.oas.annotations.Operation;
@@ -60,6 +61,7 @@ class SessionController {
         "403 ACCOUNT_BLOCKED",
         "429 LOGIN_LOCKED"
     })
+    @SafeToRepeat
     @PostMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void login(
@@ -89,6 +91,7 @@ class SessionController {
                     """)
     @PermitAll
     @ProblemCodes({"401 BAD_CREDENTIALS", "401 REFRESH_REUSED"})
+    @SafeToRepeat
     @PostMapping("/refresh")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void refresh(HttpServletRequest request, HttpServletResponse response) {
@@ -112,6 +115,7 @@ class SessionController {
             summary = "End a browser session",
             description = "Logs out and clears the session cookies.")
     @PermitAll
+    @SafeToRepeat
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void logout(HttpServletRequest request, HttpServletResponse response) {

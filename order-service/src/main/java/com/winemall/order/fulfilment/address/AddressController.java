@@ -10,6 +10,7 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.idempotency.SafeToRepeat;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
@@ -107,6 +108,7 @@ class AddressController {
         "422 ADDRESS_SEARCH_TOO_VAGUE",
         "503 ADDRESS_SEARCH_UNAVAILABLE"
     })
+    @SafeToRepeat
     @PostMapping("/api/addresses/searches")
     FoundAddresses find(@Valid @RequestBody AddressQuery body) {
         var directory =

@@ -10,6 +10,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.idempotency.SafeToRepeat;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.PermitAll;
@@ -57,6 +58,7 @@ class DeliveryQuoteController {
         "409 COUNTRY_NOT_SERVED",
         "409 FULFILMENT_NOT_POSSIBLE"
     })
+    @SafeToRepeat
     @PostMapping("/api/addresses/quotes")
     DeliveryQuote quote(@Nullable Caller caller, @Valid @RequestBody DeliveryQuery body) {
         var terms = termsAt(body);

@@ -32,6 +32,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
+import com.winemall.starter.web.idempotency.SafeToRepeat;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.annotation.security.RolesAllowed;
@@ -122,6 +123,7 @@ class PaymentController {
         "503 PAYMENT_UNAVAILABLE",
         "503 SELLING_STOPPED"
     })
+    @SafeToRepeat
     @PostMapping("/api/orders/{id}/payment-sessions")
     @ResponseStatus(HttpStatus.CREATED)
     PaymentSession start(
@@ -224,6 +226,7 @@ class PaymentController {
         "503 PAYMENT_UNAVAILABLE",
         "503 SELLING_STOPPED"
     })
+    @SafeToRepeat
     @PostMapping("/api/orders/{id}/payment")
     @ApiResponse(responseCode = "200", description = "PREPARING", useReturnTypeSchema = true)
     @ApiResponse(responseCode = "202", description = "Still PAYING", useReturnTypeSchema = true)

@@ -11,6 +11,9 @@ public record IdempotencyKey(String person, String value) {
     public static final String HEADER = "Idempotency-Key";
     public static final int LENGTH_MAX = 255;
 
+    /// The person of a request to a public endpoint.
+    static final String ANONYMOUS = "anybody";
+
     /// @throws ProblemException if the value of the header is empty or too long
     public static void requireValid(String value) {
         if (value.isBlank() || value.length() > LENGTH_MAX) {

@@ -25,6 +25,9 @@ public class IdempotencyKeyRepository implements RetentionPolicyProvider {
     /// The API promises to retain a key for one day; the second day is a safety margin.
     static final Duration RETENTION = Duration.ofDays(2);
 
+    /// How long a claim keeps retries out if its instance has stopped.
+    static final Duration LEASE = Duration.ofMinutes(1);
+
     private final JdbcClient jdbc;
     private final Clock clock;
 
@@ -47,6 +50,41 @@ public class IdempotencyKeyRepository implements RetentionPolicyProvider {
                 .param("key", key.value())
                 .query(Boolean.class)
                 .single();
+    }
+
+    /// Reserves a key for a request that runs its own transactions. Call [#complete] or [#release]
+    /// afterwards.
+    ///
+    /// @return false if the key has a response, or another request has claimed it
+    boolean claim(IdempotencyKey key) {
+        var now = clock.instant();
+        return jdbc.sql(
+                                """
+                                insert into idempotency_key as stored
+                                    (person, key, fingerprint, status, body, created_at)
+                                values (:person, :key, '', :pending, '', :now)
+                                on conflict (person, key) do update set created_at = :now
+                                where stored.status = :pending and stored.created_at < :expired
+                                """)
+                        .param("person", key.person())
+                        .param("key", key.value())
+                        .param("pending", StoredResponse.PENDING)
+                        .param("now", utc(now))
+                        .param("expired", utc(now.minus(LEASE)))
+                        .update()
+                > 0;
+    }
+
+    void complete(IdempotencyKey key, int status, String body) {
+        jdbc.sql("update idempotency_key set status = ?, body = ? where person = ? and key = ?")
+                .params(status, body, key.person(), key.value())
+                .update();
+    }
+
+    void release(IdempotencyKey key) {
+        jdbc.sql("delete from idempotency_key where person = ? and key = ? and status = ?")
+                .params(key.person(), key.value(), StoredResponse.PENDING)
+                .update();
     }
 
     public Optional<StoredResponse> find(IdempotencyKey key) {

@@ -19,8 +19,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// thread-safe.
 public class IdempotencyService {
 
-    private static final String ANONYMOUS = "anybody";
-
     private final IdempotencyKeyRepository idempotencyKeyRepository;
     private final TransactionOperations transaction;
     private final JsonMapper json;
@@ -64,7 +62,7 @@ public class IdempotencyService {
             return null;
         }
         IdempotencyKey.requireValid(value);
-        return new IdempotencyKey(caller == null ? ANONYMOUS : caller.id().toString(), value);
+        return new IdempotencyKey(caller == null ? IdempotencyKey.ANONYMOUS : caller.id().toString(), value);
     }
 
     /// Hashes the method, path and body, to detect a key that is reused for a different request.
@@ -80,10 +78,7 @@ public class IdempotencyService {
     /// @throws ProblemException if the key belongs to a different request
     public ResponseEntity<?> replay(StoredResponse stored, byte[] fingerprint) {
         if (stored.isErased()) {
-            throw new ProblemException(
-                    CommonProblem.IDEMPOTENCY_KEY_REUSED,
-                    "The request with this key was processed, but its response was deleted with the"
-                            + " customer's account");
+            throw erased();
         }
         if (!stored.isFor(fingerprint)) {
             throw new ProblemException(
@@ -119,6 +114,13 @@ public class IdempotencyService {
         var response = creation.get();
         idempotencyKeyRepository.addNew(List.of(stored(key, fingerprint, response)));
         return response;
+    }
+
+    static ProblemException erased() {
+        return new ProblemException(
+                CommonProblem.IDEMPOTENCY_KEY_REUSED,
+                "The request with this key was processed, but its response was deleted with the"
+                        + " customer's account");
     }
 
     public static ProblemException inProgress() {

@@ -15,6 +15,13 @@ public record StoredResponse(
         @Nullable String location,
         String body) {
 
+    /// The status of a key that is claimed, and has no response yet.
+    static final int PENDING = 0;
+
+    boolean isPending() {
+        return status == PENDING;
+    }
+
     /// Whether [PersonalDataEraser] has erased this response.
     boolean isErased() {
         return fingerprint.length == 0;

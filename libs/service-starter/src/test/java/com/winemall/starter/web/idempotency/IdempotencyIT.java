@@ -18,6 +18,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -49,10 +51,11 @@ class IdempotencyIT {
         this.bert = customer(port);
     }
 
-    @Test
-    void a_retried_request_gets_the_stored_response() {
-        var first = with(anna, key).post("/effects", effect(1));
-        var second = with(anna, key).post("/effects", effect(1));
+    @ParameterizedTest
+    @ValueSource(strings = {"/effects", "/plain-effects"})
+    void a_retried_request_gets_the_stored_response(String path) {
+        var first = with(anna, key).post(path, effect(1));
+        var second = with(anna, key).post(path, effect(1));
 
         assertThat(first.status()).isEqualTo(201);
         assertThat(first.json().get("note").asString()).isEqualTo(note);
@@ -118,11 +121,12 @@ class IdempotencyIT {
         assertThat(created()).isEqualTo(1);
     }
 
-    @Test
-    void concurrent_requests_create_once() {
+    @ParameterizedTest
+    @ValueSource(strings = {"/effects", "/plain-effects"})
+    void concurrent_requests_create_once(String path) {
         var requests =
                 IntStream.range(0, 20)
-                        .mapToObj(_ -> with(anna, key).postAsync("/effects", effect(1)))
+                        .mapToObj(_ -> with(anna, key).postAsync(path, effect(1)))
                         .toList();
 
         var responses = requests.stream().map(CompletableFuture::join).toList();
@@ -134,12 +138,13 @@ class IdempotencyIT {
                         responses.stream()
                                 .filter(response -> response.status() == 201)
                                 .map(Response::body))
-                .containsOnly(with(anna, key).post("/effects", effect(1)).body());
+                .containsOnly(with(anna, key).post(path, effect(1)).body());
         assertThat(created()).isEqualTo(1);
     }
 
-    @Test
-    void a_retried_request_during_the_first_gets_409() {
+    @ParameterizedTest
+    @ValueSource(strings = {"/effects", "/plain-effects"})
+    void a_retried_request_during_the_first_gets_409(String path) {
         var gate = UUID.randomUUID();
         jdbc.sql("insert into effect values (:id, 'gate')").param("id", gate).update();
         var body = after(gate);
@@ -147,39 +152,41 @@ class IdempotencyIT {
         var first =
                 transaction.execute(_ -> {
                     lock(gate);
-                    var running = with(anna, key).postAsync("/effects", body);
+                    var running = with(anna, key).postAsync(path, body);
                     await().atMost(TIMEOUT).until(() -> LockWaits.exist(jdbc));
                     for (int i = 0; i < 3; i++) {
-                        assertThat(isInProgress(with(anna, key).post("/effects", body))).isTrue();
+                        assertThat(isInProgress(with(anna, key).post(path, body))).isTrue();
                     }
-                    assertThat(with(bert, key).post("/effects", effect(1)).status()).isEqualTo(201);
+                    assertThat(with(bert, key).post(path, effect(1)).status()).isEqualTo(201);
                     assertThat(running).isNotDone();
                     return running;
                 });
 
         assertThat(first.join().status()).isEqualTo(201);
-        assertThat(with(anna, key).post("/effects", body).body()).isEqualTo(first.join().body());
+        assertThat(with(anna, key).post(path, body).body()).isEqualTo(first.join().body());
     }
 
-    @Test
-    void a_rejection_is_rolled_back_and_not_stored() {
+    @ParameterizedTest
+    @ValueSource(strings = {"/effects", "/plain-effects"})
+    void a_rejection_is_rolled_back_and_not_stored(String path) {
         var later = UUID.randomUUID();
 
-        var rejected = with(anna, key).post("/effects", after(later));
+        var rejected = with(anna, key).post(path, after(later));
         assertThat(rejected.status()).isEqualTo(404);
         assertThat(created()).isZero();
 
         jdbc.sql("insert into effect values (:id, 'later')").param("id", later).update();
-        assertThat(with(anna, key).post("/effects", after(later)).status()).isEqualTo(201);
+        assertThat(with(anna, key).post(path, after(later)).status()).isEqualTo(201);
         assertThat(created()).isEqualTo(1);
     }
 
-    @Test
-    void an_invalid_request_does_not_use_its_key() {
-        assertThat(with(anna, key).post("/effects", effect(99)).status()).isEqualTo(400);
-        assertThat(with(anna, key).post("/effects", "{").status()).isEqualTo(400);
+    @ParameterizedTest
+    @ValueSource(strings = {"/effects", "/plain-effects"})
+    void an_invalid_request_does_not_use_its_key(String path) {
+        assertThat(with(anna, key).post(path, effect(99)).status()).isEqualTo(400);
+        assertThat(with(anna, key).post(path, "{").status()).isEqualTo(400);
 
-        assertThat(with(anna, key).post("/effects", effect(1)).status()).isEqualTo(201);
+        assertThat(with(anna, key).post(path, effect(1)).status()).isEqualTo(201);
     }
 
     @Test
@@ -252,6 +259,64 @@ class IdempotencyIT {
                                 .query(Integer.class)
                                 .single())
                 .isZero();
+    }
+
+    @Test
+    void any_other_write_is_replayed_only_for_the_same_caller_key_and_request() {
+        with(anna, key).post("/plain-effects", effect(1));
+
+        with(bert, key).post("/plain-effects", effect(1));
+        with(anna, key + "2").post("/plain-effects", effect(1));
+        with(anna, key).post("/plain-effects", effect(2));
+        with(anna, key).post("/plain-effects?again", effect(1));
+        with(anna, key).with("Cookie", "session=1").post("/plain-effects", effect(1));
+
+        assertThat(created()).isEqualTo(6);
+    }
+
+    @Test
+    void a_public_write_is_replayed_with_its_cookie_also_after_the_session_has_changed() {
+        var first = with(anna, key).post("/open/plain-effects", effect(1));
+
+        var second = with(bert, key).post("/open/plain-effects", effect(1));
+
+        assertThat(second.body()).isEqualTo(first.body());
+        assertThat(second.header("Set-Cookie"))
+                .startsWith("session=")
+                .isEqualTo(first.header("Set-Cookie"));
+        assertThat(created()).isEqualTo(1);
+    }
+
+    @Test
+    void a_write_that_is_safe_to_repeat_runs_again() {
+        with(anna, key).post("/open/repeated-effects", effect(1));
+        with(anna, key).post("/open/repeated-effects", effect(1));
+
+        assertThat(created()).isEqualTo(2);
+    }
+
+    @Test
+    void the_database_has_neither_the_key_nor_the_response_of_any_other_write() {
+        var id = with(anna, key).post("/plain-effects", effect(1)).json().get("id").asString();
+
+        assertThat(jdbc.sql("select k::text from idempotency_key k").query(String.class).list())
+                .isNotEmpty()
+                .noneMatch(row -> row.contains(key) || row.contains(id) || row.contains(note));
+    }
+
+    @Test
+    void the_claim_of_a_stopped_instance_expires_but_a_response_stays() {
+        var abandoned = new IdempotencyKey("anna", key);
+        var completed = new IdempotencyKey("bert", key);
+        idempotencyKeyRepository.claim(abandoned);
+        idempotencyKeyRepository.claim(completed);
+        idempotencyKeyRepository.complete(completed, 200, "sealed");
+        assertThat(idempotencyKeyRepository.claim(abandoned)).isFalse();
+
+        TestClock.RUNNING.advance(IdempotencyKeyRepository.LEASE.plusSeconds(1));
+
+        assertThat(idempotencyKeyRepository.claim(abandoned)).isTrue();
+        assertThat(idempotencyKeyRepository.claim(completed)).isFalse();
     }
 
     private String effect(int quantity) {
