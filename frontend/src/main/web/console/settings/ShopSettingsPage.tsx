@@ -10,6 +10,7 @@ import { text } from "../text";
 import { textOf } from "../textOf";
 import bounds from "./bounds.json";
 import { AllLanguages, Check, Choice, countryOptions, type Option } from "./controls";
+import { CurrencyChange } from "./CurrencyChange";
 import { LanguageFields, languagesOf } from "./LanguageFields";
 import { SettingField, settingsIn } from "./SettingField";
 import { SettingsBoard, SettingsForm } from "./SettingsForm";
@@ -142,6 +143,7 @@ const supported = (key: "currency" | "timeZone", chosen: string) => [
 /** Choosing another country fills the other fields with what is usual there. */
 function RegionFields({ saved, view }: { saved: Settings; view: View }) {
   const [country, setCountry] = useState(saved.region.country);
+  const [picked, pick] = useState<string>();
   const labels = words.fields.REGION;
   const countries = countryOptions(view.countries);
   const isFixed = view.regionFixed;
@@ -149,6 +151,7 @@ function RegionFields({ saved, view }: { saved: Settings; view: View }) {
   const isOther = country !== saved.region.country;
   const proposal = isOther ? rules : undefined;
   const region = (!isFixed && proposal) || saved.region;
+  const currency = picked ?? region.currency;
   const daysMin = rules?.withdrawalDaysMin;
   // A new shop also gets the rate of the country that it starts with.
   const isNew = !isFixed && !lastChangeOf(view, "REGION") && saved.vat.percent === undefined;
@@ -165,7 +168,10 @@ function RegionFields({ saved, view }: { saved: Settings; view: View }) {
         label={labels.country}
         options={countries}
         chosen={country}
-        onChange={({ currentTarget }) => setCountry(currentTarget.value)}
+        onChange={({ currentTarget }) => {
+          setCountry(currentTarget.value);
+          pick(undefined);
+        }}
       />
       {isOther && (
         <p class="notice" role="status">
@@ -185,10 +191,14 @@ function RegionFields({ saved, view }: { saved: Settings; view: View }) {
           label={labels.currency}
           options={currencies}
           chosen={region.currency}
+          onChange={({ currentTarget }) => pick(currentTarget.value)}
           disabled={isFixed}
         />
       </div>
       <p class="soft">{isFixed ? words.regionFixed : words.regionOpen}</p>
+      {currency !== saved.region.currency && (
+        <CurrencyChange key={currency} currency={currency} view={view} />
+      )}
       {saved.vat.changes.length > 0 ? (
         <p>
           <a href={paths.orderSettings}>{words.vatChanges.edit}</a>

@@ -23,9 +23,12 @@ import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.product.stock.StockCommands;
+import com.winemall.settings.ServiceKeys;
+import com.winemall.starter.clients.api.StoredAmount;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -362,6 +365,32 @@ class DiscountsIT {
 
     private String addRule(Map<String, Object> special) {
         return send(POST, RULES, admin, rule(special), 201).get("id").asString();
+    }
+
+    @Test
+    void the_lookup_of_amounts_has_the_prices_of_cases_drafts_and_cuts() {
+        send(POST, CASES, admin, trio(Map.of("price", 4_321)), 201);
+        wines.add(Map.of("price", 19_001, "status", "DRAFT"));
+        var reduced = wines.add(Map.of("price", 19_002));
+        TestClock.RUNNING.advance(Duration.ofDays(2));
+        var tomorrow = new Wines(http, TestTokens.admin(new CustomerId(UUID.randomUUID())));
+        tomorrow.change(reduced, Map.of("price", 15_003)).expectStatus().isOk();
+
+        var amounts =
+                http.get()
+                        .uri("/lookups/amounts")
+                        .header(ServiceKeys.HEADER, TestTokens.SERVICE_KEY)
+                        .exchange()
+                        .returnResult(StoredAmount[].class)
+                        .getResponseBody();
+
+        assertThat(amounts)
+                .extracting(it -> it.kind() + " " + it.amount())
+                .contains(
+                        "CASE_PRICE 4321",
+                        "WINE_PRICE 19001",
+                        "FORMER_PRICE 19002",
+                        "WINE_PRICE 15003");
     }
 
     private UUID addCase() {

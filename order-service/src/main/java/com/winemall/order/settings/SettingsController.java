@@ -1,5 +1,6 @@
 package com.winemall.order.settings;
 
+import com.winemall.order.settings.CurrencyChangePolicy.CurrencyPreview;
 import com.winemall.order.settings.SettingsForms.AgeForm;
 import com.winemall.order.settings.SettingsForms.BrandingForm;
 import com.winemall.order.settings.SettingsForms.ContentForm;
@@ -37,6 +38,7 @@ import jakarta.validation.Valid;
 import java.time.Clock;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.util.Currency;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -46,6 +48,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -59,6 +62,7 @@ class SettingsController {
     private final SaveSettingsHandler saveSettingsHandler;
     private final SettingsHistoryRepository history;
     private final SettingsRules rules;
+    private final CurrencyChangePolicy currencyChanges;
     private final JsonMapper json;
     private final Clock clock;
 
@@ -68,6 +72,7 @@ class SettingsController {
             SaveSettingsHandler saveSettingsHandler,
             SettingsHistoryRepository history,
             SettingsRules rules,
+            CurrencyChangePolicy currencyChanges,
             JsonMapper json,
             Clock clock) {
         this.dataLosses = dataLosses;
@@ -75,6 +80,7 @@ class SettingsController {
         this.saveSettingsHandler = saveSettingsHandler;
         this.history = history;
         this.rules = rules;
+        this.currencyChanges = currencyChanges;
         this.json = json;
         this.clock = clock;
     }
@@ -158,19 +164,40 @@ class SettingsController {
         return save(caller, edit, SectionName.MERCHANT, ShopSettings::merchant);
     }
 
+    /// @param currency the ISO 4217 code of the new currency
+    @Operation(
+            summary = "Preview a change of the currency",
+            description =
+                    """
+                    Lists the stored prices, delivery rates and discounts. They are not converted:
+                    19000 is 19,000 won before a change to euros, and €190.00 afterwards.
+                    """)
+    @RolesAllowed("ADMIN")
+    @GetMapping("/api/settings/currency-preview")
+    CurrencyPreview previewCurrency(@RequestParam Currency currency) {
+        readModel.refresh();
+        return currencyChanges.preview(readModel.get(), currency);
+    }
+
     @Operation(
             summary = "Update regional settings",
             description =
                     """
                     Sets the country, time zone and currency, and optionally `vatPercent`. The
-                    currency and time zone are locked once an order exists. Send the complete
-                    section as `value`, and the `version` you last read as `basedOn`.
+                    currency and time zone are locked once an order exists. Before that, a new
+                    currency needs `confirmedAmounts` if the shop has stored any amount. Send the
+                    complete section as `value`, and the `version` you last read as `basedOn`.
                     """)
     @RolesAllowed("ADMIN")
-    @ProblemCodes({"409 REGION_FIXED", "409 SELLER_INCOMPLETE", "409 SETTINGS_CHANGED"})
+    @ProblemCodes({"409 AMOUNTS_NOT_CONFIRMED", "409 REGION_FIXED", "409 SELLER_INCOMPLETE", "409 SETTINGS_CHANGED"})
     @PutMapping("/api/settings/region")
     SettingsView saveRegion(Caller caller, @Valid @RequestBody Edit<RegionForm> edit) {
         var form = edit.value();
+        if (!rules.isRegionFixed()) {
+            readModel.refresh();
+            currencyChanges.requireConfirmed(
+                    readModel.get(), form.currency(), form.confirmedAmounts());
+        }
         Map<SectionName, Function<ShopSettings, Section>> edits = new EnumMap<>(SectionName.class);
         edits.put(SectionName.REGION, current -> form.applyTo(current.region(), json));
         if (form.vatPercent() != null) {

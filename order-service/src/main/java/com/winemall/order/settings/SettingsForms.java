@@ -185,12 +185,15 @@ final class SettingsForms {
     /// @param country the ISO 3166-1 alpha-2 country code
     /// @param zone the IANA time zone, such as `Europe/Paris`
     /// @param currency the ISO 4217 currency code
+    /// @param confirmedAmounts the `confirmation` of the currency preview; required to change the
+    ///   currency of a shop that has prices or other amounts
     /// @param vatPercent an optional VAT rate to save with the region, as a percentage
     /// @param settings the section's single-value settings, by name
     record RegionForm(
             @NotNull String country,
             @NotNull String zone,
             @NotNull Currency currency,
+            @Nullable String confirmedAmounts,
             @Nullable
                     @DecimalMin("0")
                     @DecimalMax(Vat.PERCENT_MAX)

@@ -12,6 +12,9 @@ interface SettingsProblem {
                     "REGION_FIXED",
                     409,
                     "The currency and the time zone cannot be changed any more");
+    Problem AMOUNTS_NOT_CONFIRMED =
+            new Problem(
+                    "AMOUNTS_NOT_CONFIRMED", 409, "The stored amounts would change their currency");
     Problem NO_PAYMENT_METHOD =
             new Problem("NO_PAYMENT_METHOD", 409, "Some customers could no longer pay");
     Problem STORE_IN_USE =

@@ -3,13 +3,20 @@ package com.winemall.order.settings;
 import static com.winemall.order.Shop.BAROLO;
 import static com.winemall.order.Shop.linesOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.OrderLine;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TestResponse;
+import com.winemall.order.settings.SettingsForms.Edit;
+import com.winemall.order.settings.SettingsForms.RegionForm;
+import com.winemall.starter.clients.api.StoredAmount;
 import com.winemall.starter.settings.SettingsReadModel;
+import com.winemall.starter.web.ProblemException;
+import java.util.Currency;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -94,6 +101,31 @@ class OpeningIT {
 
         save("opening", OPEN).expect(200);
         shop.customer.post("/api/orders", ORDER).expect(202);
+    }
+
+    /// Other tests have placed orders, which would lock the currency.
+    @Test
+    void a_new_shop_with_a_price_in_won_does_not_change_to_euros_unconfirmed() {
+        var withoutOrders =
+                new SettingsRules(null, null, null, null, null) {
+                    @Override
+                    boolean isRegionFixed() {
+                        return false;
+                    }
+                };
+        var barolo = new StoredAmount(StoredAmount.Kind.WINE_PRICE, "Barolo", 19_000);
+        var policy = new CurrencyChangePolicy(List.of(() -> List.of(barolo)));
+        var controller =
+                new SettingsController(
+                        null, readModel, null, null, withoutOrders, policy, null, null);
+        var france =
+                new RegionForm(
+                        "FR", "Europe/Paris", Currency.getInstance("EUR"), null, null, Map.of());
+
+        assertThatThrownBy(() -> controller.saveRegion(null, new Edit<>(0L, france)))
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        it -> assertThat(it.problem().code()).isEqualTo("AMOUNTS_NOT_CONFIRMED"));
     }
 
     private void beginAsANewShop() {

@@ -23,6 +23,7 @@ import com.winemall.shop.Wine;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -844,6 +845,29 @@ class ConsoleIT extends ConsoleTest {
         assertThat(row(old)).containsText("Revoked by " + ADMINISTRATOR);
         assertThat(button(row(name), "Revoke")).isVisible();
         assertThat(page.getByLabel("New key")).hasCount(0);
+    }
+
+    @Test
+    void the_key_of_a_former_administrator_is_adopted() {
+        var name = unique("Till");
+        create("/api/keys", Map.of("name", name, "roles", List.of("CELLAR")));
+        var tomorrow = shop.now().plus(Duration.ofDays(1));
+        alter(
+                "/api/keys\\?.*",
+                keys ->
+                        ((ObjectNode) keys.at("/content/0"))
+                                .put("orphanedAt", shop.now().toString())
+                                .put("expiresAt", tomorrow.toString()));
+        logInAfresh();
+        open("/console/integrations");
+        assertThat(row(name)).containsText("Its administrator has left");
+        saveScreenshot("orphaned-key");
+
+        button(row(name), "Adopt").click();
+        confirm();
+
+        assertThat(sentChanges().getLast()).contains("/adoption");
+        assertThat(row(name)).containsText("No expiry");
     }
 
     @Test

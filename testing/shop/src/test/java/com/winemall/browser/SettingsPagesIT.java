@@ -87,7 +87,10 @@ class SettingsPagesIT extends ConsoleTest {
     /// The first order fixes the currency for all other tests, so the shop does not get this
     /// change.
     @Test
-    void choosing_france_proposes_its_currency_zone_vat_and_days() {
+    void choosing_france_proposes_its_rules_and_has_each_amount_confirmed_in_euros() {
+        var wine = merchant.addWine(1, Map.of("price", 19_000));
+        var code = merchant.addDiscountCode(7_700, Map.of("minimumSubtotal", 88_800));
+        var sale = planRelease(wine, 1, Map.of("price", 17_000, "name", unique("Primeur")));
         alter("/api/settings", view -> ((ObjectNode) view).put("regionFixed", false));
         stubResponse("/api/settings/region", () -> merchant.read("/api/settings"));
         openAsAdministrator("/console/settings");
@@ -95,6 +98,14 @@ class SettingsPagesIT extends ConsoleTest {
 
         region.locator("[name=country]").selectOption("FR");
         assertThat(region.getByLabel("Return window (days)")).hasValue("14");
+        assertThat(row(titleOf(wine))).containsText("19,000 won€190.00");
+        assertThat(row(code)).containsText(new String[] {"7,700 won€77.00", "88,800 won€888.00"});
+        assertThat(row(merchant.read(sale.path()).get("name").asString()))
+                .containsText("17,000 won€170.00");
+        button(region, "Save").click();
+        assertThat(sentChanges()).isEmpty();
+        region.getByLabel("I confirm these amounts in EUR").check();
+        saveScreenshot("currency-change");
         var request = page.waitForRequest("**/api/settings/region", button(region, "Save")::click);
 
         assertThat(request.postData())
@@ -102,6 +113,9 @@ class SettingsPagesIT extends ConsoleTest {
                         "\"FR\"",
                         "\"EUR\"",
                         "Europe/Paris",
+                        merchant.read("/api/settings/currency-preview?currency=EUR")
+                                .get("confirmation")
+                                .asString(),
                         "\"withdrawalDays\":14",
                         "\"vatPercent\":20");
     }
