@@ -292,7 +292,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 409 `SHOP_NOT_OPEN`.
       operationId: allocationListMine
       responses:
         "200":
@@ -310,6 +310,7 @@ paths:
       - Allocation
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
+      - 409 SHOP_NOT_OPEN
       x-roles:
       - CUSTOMER
   /api/allocations/{id}:
@@ -1853,7 +1854,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 409 `SHOP_NOT_OPEN`.
       operationId: campaignList
       parameters:
       - description: "The zero-based page number, counted from `after` if given; defaults\
@@ -1908,6 +1909,7 @@ paths:
       - Campaign
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
+      - 409 SHOP_NOT_OPEN
     post:
       description: |-
         The discount `type` is `AMOUNT` or `PERCENT`. A campaign can have up to 1,000,000 coupons.
@@ -1962,7 +1964,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 409 `SHOP_NOT_OPEN`.
       operationId: campaignReportReceiptKeys
       responses:
         "200":
@@ -1980,6 +1982,7 @@ paths:
       - CampaignReport
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
+      - 409 SHOP_NOT_OPEN
   /api/coupon-campaigns/{campaignId}:
     get:
       description: |-
@@ -1987,7 +1990,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CAMPAIGN_NOT_FOUND`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CAMPAIGN_NOT_FOUND`; 409 `SHOP_NOT_OPEN`.
       operationId: campaignFind
       parameters:
       - description: The campaign ID.
@@ -2013,6 +2016,7 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 404 CAMPAIGN_NOT_FOUND
+      - 409 SHOP_NOT_OPEN
   /api/coupon-campaigns/{campaignId}/admissions:
     get:
       description: |-
@@ -2020,7 +2024,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CAMPAIGN_NOT_FOUND`; 409 `CAMPAIGN_NOT_OVER`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CAMPAIGN_NOT_FOUND`; 409 `CAMPAIGN_NOT_OVER`, `SHOP_NOT_OPEN`.
       operationId: campaignReportAdmissions
       parameters:
       - description: The campaign ID.
@@ -2047,6 +2051,7 @@ paths:
       - 403 ADULT_CHECK_REQUIRED
       - 404 CAMPAIGN_NOT_FOUND
       - 409 CAMPAIGN_NOT_OVER
+      - 409 SHOP_NOT_OPEN
       x-roles:
       - CUSTOMER
   /api/coupon-campaigns/{campaignId}/audit:
@@ -2091,7 +2096,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `CAMPAIGN_NOT_FOUND`; 409 `CAMPAIGN_NOT_OPEN`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `CAMPAIGN_NOT_FOUND`; 409 `CAMPAIGN_NOT_OPEN`, `REQUEST_IN_PROGRESS`, `SHOP_NOT_OPEN`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: claimClaim
       parameters:
       - description: The campaign ID.
@@ -2139,6 +2144,7 @@ paths:
       - 404 CAMPAIGN_NOT_FOUND
       - 409 CAMPAIGN_NOT_OPEN
       - 409 REQUEST_IN_PROGRESS
+      - 409 SHOP_NOT_OPEN
       - 422 IDEMPOTENCY_KEY_REUSED
       - 503 SELLING_STOPPED
       x-roles:
@@ -2179,7 +2185,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CAMPAIGN_NOT_FOUND`, `CLAIM_NOT_FOUND`; 409 `CAMPAIGN_NOT_OPEN`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CAMPAIGN_NOT_FOUND`, `CLAIM_NOT_FOUND`; 409 `CAMPAIGN_NOT_OPEN`, `SHOP_NOT_OPEN`.
       operationId: claimFindMine
       parameters:
       - description: The campaign ID.
@@ -2206,6 +2212,7 @@ paths:
       - 404 CAMPAIGN_NOT_FOUND
       - 404 CLAIM_NOT_FOUND
       - 409 CAMPAIGN_NOT_OPEN
+      - 409 SHOP_NOT_OPEN
       x-roles:
       - CUSTOMER
   /api/coupon-campaigns/{campaignId}/claims/me/receipt:
@@ -2215,7 +2222,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CLAIM_NOT_FOUND`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CLAIM_NOT_FOUND`; 409 `SHOP_NOT_OPEN`.
       operationId: claimReceipt
       parameters:
       - description: The campaign ID.
@@ -2240,6 +2247,7 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 404 CLAIM_NOT_FOUND
+      - 409 SHOP_NOT_OPEN
       x-roles:
       - CUSTOMER
   /api/coupon-campaigns/{campaignId}/close:
@@ -2371,7 +2379,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CAMPAIGN_NOT_FOUND`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CAMPAIGN_NOT_FOUND`; 409 `SHOP_NOT_OPEN`.
       operationId: campaignReportStatistics
       parameters:
       - description: The campaign ID.
@@ -2397,6 +2405,7 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 404 CAMPAIGN_NOT_FOUND
+      - 409 SHOP_NOT_OPEN
   /api/coupons:
     get:
       description: |-
@@ -4390,6 +4399,40 @@ paths:
       - 404 NOT_FOUND
       x-roles:
       - ADMIN
+  /api/keys/{id}/adoption:
+    post:
+      description: |-
+        A key whose administrator has lost that role has `orphanedAt`, and expires within a day. Adopting it restores its `expiresAt`, and keeps its secret. Any other valid key is returned unchanged. Requires a login within the last five minutes (step-up authentication).
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 401 `INSUFFICIENT_USER_AUTHENTICATION`; 404 `NOT_FOUND`.
+      operationId: apiKeyAdopt
+      parameters:
+      - description: The API key ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ApiKey"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Adopt an API key
+      tags:
+      - ApiKey
+      x-problem-codes:
+      - 401 INSUFFICIENT_USER_AUTHENTICATION
+      - 404 NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/login-providers:
     get:
       description: |-
@@ -4476,7 +4519,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 409 `SHOP_NOT_OPEN`.
       operationId: mixedCaseList
       parameters:
       - description: "Words that must all occur in the case's name or its wines' titles,\
@@ -4507,6 +4550,7 @@ paths:
       - MixedCase
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
+      - 409 SHOP_NOT_OPEN
     post:
       description: |-
         A case has no stock of its own. To order it, include its wines in the `lines` of `POST /api/orders`, and name it in `cases`. A case with a draft wine goes on sale when that wine is published.
@@ -4615,7 +4659,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `MIXED_CASE_NOT_FOUND`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `MIXED_CASE_NOT_FOUND`; 409 `SHOP_NOT_OPEN`.
       operationId: mixedCaseFind
       parameters:
       - description: The mixed case ID.
@@ -4643,6 +4687,7 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 404 MIXED_CASE_NOT_FOUND
+      - 409 SHOP_NOT_OPEN
     put:
       description: |-
         Replaces the case. Send `archived: true` to take it off sale; an archived case may contain archived wines. Existing orders keep their wines and prices.
@@ -5167,7 +5212,7 @@ paths:
   /api/opening:
     get:
       description: |-
-        All `gaps` must be resolved before the shop first opens. Until it is open, orders, entries and allocation requests from non-staff callers fail with `SHOP_NOT_OPEN`.
+        All `gaps` must be resolved before the shop first opens. Until it is open, only staff and API keys can read the catalogue and order. Other callers get `SHOP_NOT_OPEN`.
 
         **Roles:** `ADMIN`.
       operationId: openingChecklist
@@ -8349,7 +8394,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 409 `SHOP_NOT_OPEN`.
       operationId: priceQuoteQuote
       requestBody:
         content:
@@ -8374,6 +8419,7 @@ paths:
       - PriceQuote
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
+      - 409 SHOP_NOT_OPEN
   /api/products:
     get:
       description: |-
@@ -8398,7 +8444,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 409 `SHOP_NOT_OPEN`.
       operationId: productSearch
       parameters:
       - description: The search query.
@@ -8628,6 +8674,7 @@ paths:
       - Product
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
+      - 409 SHOP_NOT_OPEN
     patch:
       description: |-
         Applies `change`, a `PATCH /api/products/{id}` body, to up to 200 products. The update is atomic: if any product is unknown or cannot be updated, none is. Text search reflects the changes after a few seconds.
@@ -8720,7 +8767,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 409 `SHOP_NOT_OPEN`.
       operationId: termCountries
       responses:
         "200":
@@ -8739,6 +8786,7 @@ paths:
       - Term
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
+      - 409 SHOP_NOT_OPEN
   /api/products/facets:
     get:
       description: |-
@@ -8746,7 +8794,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 409 `SHOP_NOT_OPEN`.
       operationId: termFacet
       parameters:
       - description: The facet to list.
@@ -8973,6 +9021,7 @@ paths:
       - Term
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
+      - 409 SHOP_NOT_OPEN
   /api/products/imports:
     post:
       description: |-
@@ -10048,7 +10097,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 409 `SHOP_NOT_OPEN`.
       operationId: termSuggestions
       parameters:
       - description: The search text typed so far.
@@ -10074,6 +10123,7 @@ paths:
       - Term
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
+      - 409 SHOP_NOT_OPEN
   /api/products/terms:
     get:
       description: |-
@@ -10081,7 +10131,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 409 `SHOP_NOT_OPEN`.
       operationId: termList
       responses:
         "200":
@@ -10098,6 +10148,7 @@ paths:
       - Term
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
+      - 409 SHOP_NOT_OPEN
   /api/products/terms/missing:
     get:
       description: |-
@@ -10314,7 +10365,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `PRODUCT_NOT_FOUND`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `PRODUCT_NOT_FOUND`; 409 `SHOP_NOT_OPEN`.
       operationId: productFind
       parameters:
       - description: The product ID.
@@ -10342,6 +10393,7 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 404 PRODUCT_NOT_FOUND
+      - 409 SHOP_NOT_OPEN
     patch:
       description: |-
         Omitted fields are unchanged, and lists are replaced in full. Clear `abv`, `region` and `grapes` with `null`, `""` and `[]`. `priceBefore: null` stops showing a price cut. A new barcode must have a valid check digit.
@@ -10444,7 +10496,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `PRODUCT_NOT_FOUND`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `PRODUCT_NOT_FOUND`; 409 `SHOP_NOT_OPEN`.
       operationId: priceQuoteDiscounts
       parameters:
       - description: The product ID.
@@ -10474,6 +10526,7 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 404 PRODUCT_NOT_FOUND
+      - 409 SHOP_NOT_OPEN
   /api/products/{id}/movements:
     get:
       description: |-
@@ -10650,7 +10703,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `NOT_FOUND`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `NOT_FOUND`; 409 `SHOP_NOT_OPEN`.
       operationId: photoFind
       parameters:
       - description: The product ID.
@@ -10701,6 +10754,7 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 404 NOT_FOUND
+      - 409 SHOP_NOT_OPEN
   /api/products/{id}/photo/{hash}/first:
     post:
       description: |-
@@ -10851,7 +10905,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 409 `SHOP_NOT_OPEN`.
       operationId: restockSubscriptionFind
       parameters:
       - description: The product ID.
@@ -10875,6 +10929,7 @@ paths:
       - RestockSubscription
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
+      - 409 SHOP_NOT_OPEN
       x-roles:
       - CUSTOMER
     put:
@@ -10883,7 +10938,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 409 `TOO_MANY_SUBSCRIPTIONS`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 409 `SHOP_NOT_OPEN`, `TOO_MANY_SUBSCRIPTIONS`.
       operationId: restockSubscriptionSubscribe
       parameters:
       - description: The product ID.
@@ -10903,6 +10958,7 @@ paths:
       - RestockSubscription
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
+      - 409 SHOP_NOT_OPEN
       - 409 TOO_MANY_SUBSCRIPTIONS
       x-roles:
       - CUSTOMER
@@ -11637,7 +11693,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 409 `SHOP_NOT_OPEN`.
       operationId: saleList
       parameters:
       - description: "The zero-based page number, counted from `after` if given; defaults\
@@ -11699,6 +11755,7 @@ paths:
       - Sale
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
+      - 409 SHOP_NOT_OPEN
     post:
       description: |-
         Schedules a release (flash sale), allocation or ballot, and reserves its stock. Any `missing` units are reserved as they arrive. A sale cannot offer goods.
@@ -11765,7 +11822,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 409 `SHOP_NOT_OPEN`.
       operationId: releaseReportReceiptKeys
       responses:
         "200":
@@ -11783,6 +11840,7 @@ paths:
       - ReleaseReport
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
+      - 409 SHOP_NOT_OPEN
   /api/sales/{id}:
     delete:
       description: |-
@@ -11830,7 +11888,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `SHOP_NOT_OPEN`.
       operationId: saleFind
       parameters:
       - description: The sale ID.
@@ -11856,6 +11914,7 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 404 SALE_NOT_FOUND
+      - 409 SHOP_NOT_OPEN
     patch:
       description: |-
         All fields can be updated until 5 s before the start, or before the lottery opens if its window is longer than the default. After that, only `endsAt`, `paymentWindow`, `paymentMethods` and `quantity` can change. Added units go to the waitlist first, and removed units return to stock. Send `null` to clear `price`, `paymentWindow`, `arrivalsPerSecond`, `tiers`, `safeguards` or `paymentMethods`. `ballot` is replaced as a whole.
@@ -11926,7 +11985,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `SHOP_NOT_OPEN`, `WRONG_STATUS`.
       operationId: releaseReportAdmissions
       parameters:
       - description: The sale ID.
@@ -11953,6 +12012,7 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 404 SALE_NOT_FOUND
+      - 409 SHOP_NOT_OPEN
       - 409 WRONG_STATUS
   /api/sales/{id}/allocation-requests:
     get:
@@ -12083,7 +12143,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `SHOP_NOT_OPEN`.
       operationId: allocationRequestFindMine
       parameters:
       - description: The sale ID.
@@ -12117,6 +12177,7 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 404 SALE_NOT_FOUND
+      - 409 SHOP_NOT_OPEN
       x-roles:
       - CUSTOMER
     put:
@@ -13111,7 +13172,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`; 409 `SHOP_NOT_OPEN`.
       operationId: entryFindMine
       parameters:
       - description: The sale ID.
@@ -13146,6 +13207,7 @@ paths:
       - 403 ADULT_CHECK_REQUIRED
       - 404 ENTRY_NOT_FOUND
       - 404 SALE_NOT_FOUND
+      - 409 SHOP_NOT_OPEN
       x-roles:
       - CUSTOMER
   /api/sales/{id}/exclusions/{customerId}:
@@ -13319,7 +13381,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `SHOP_NOT_OPEN`, `WRONG_STATUS`.
       operationId: releaseReportLots
       parameters:
       - description: The sale ID.
@@ -13346,6 +13408,7 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 404 SALE_NOT_FOUND
+      - 409 SHOP_NOT_OPEN
       - 409 WRONG_STATUS
   /api/sales/{id}/lots/me:
     get:
@@ -13354,7 +13417,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`; 409 `SHOP_NOT_OPEN`.
       operationId: releaseReportLotReceipt
       parameters:
       - description: The sale ID.
@@ -13380,6 +13443,7 @@ paths:
       - 403 ADULT_CHECK_REQUIRED
       - 404 ENTRY_NOT_FOUND
       - 404 SALE_NOT_FOUND
+      - 409 SHOP_NOT_OPEN
       x-roles:
       - CUSTOMER
   /api/sales/{id}/open:
@@ -13428,7 +13492,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `SHOP_NOT_OPEN`, `WRONG_STATUS`.
       operationId: releaseReportOutcomes
       parameters:
       - description: The sale ID.
@@ -13455,6 +13519,7 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 404 SALE_NOT_FOUND
+      - 409 SHOP_NOT_OPEN
       - 409 WRONG_STATUS
   /api/sales/{id}/pause:
     post:
@@ -13597,7 +13662,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `RELEASE_NOT_PLANNED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `RELEASE_NOT_PLANNED`, `SHOP_NOT_OPEN`.
       operationId: releaseReminderRequest
       parameters:
       - description: The release ID.
@@ -13619,6 +13684,7 @@ paths:
       - 403 ADULT_CHECK_REQUIRED
       - 404 SALE_NOT_FOUND
       - 409 RELEASE_NOT_PLANNED
+      - 409 SHOP_NOT_OPEN
       x-roles:
       - CUSTOMER
   /api/sales/{id}/resume:
@@ -13699,7 +13765,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `SHOP_NOT_OPEN`.
       operationId: releaseReportStatistics
       parameters:
       - description: The sale ID.
@@ -13725,6 +13791,7 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 404 SALE_NOT_FOUND
+      - 409 SHOP_NOT_OPEN
   /api/sales/{id}/story:
     get:
       description: |-
@@ -13732,7 +13799,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `SHOP_NOT_OPEN`.
       operationId: storyFindForRelease
       parameters:
       - description: The sale ID.
@@ -13758,6 +13825,7 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 404 SALE_NOT_FOUND
+      - 409 SHOP_NOT_OPEN
     put:
       description: |-
         Allowed at any time for releases, ballots and allocations. `text` is limited to 2,000 characters per language. Omitted fields are cleared.
@@ -14434,6 +14502,45 @@ paths:
       - 409 SETTINGS_CHANGED
       x-roles:
       - ADMIN
+  /api/settings/currency-preview:
+    get:
+      description: |-
+        Lists the stored prices, delivery rates and discounts. They are not converted: 19000 is 19,000 won before a change to euros, and €190.00 afterwards.
+
+        **Roles:** `ADMIN`.
+      operationId: settingsPreviewCurrency
+      parameters:
+      - in: query
+        name: currencyCode
+        required: false
+        schema:
+          type: string
+      - in: query
+        name: defaultFractionDigits
+        required: false
+        schema:
+          type: integer
+          format: int32
+      - in: query
+        name: numericCode
+        required: false
+        schema:
+          type: integer
+          format: int32
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CurrencyPreview"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Preview a change of the currency
+      tags:
+      - Settings
+      x-roles:
+      - ADMIN
   /api/settings/delivery:
     put:
       description: |-
@@ -14820,11 +14927,11 @@ paths:
   /api/settings/region:
     put:
       description: |-
-        Sets the country, time zone and currency, and optionally `vatPercent`. The currency and time zone are locked once an order exists. Send the complete section as `value`, and the `version` you last read as `basedOn`.
+        Sets the country, time zone and currency, and optionally `vatPercent`. The currency and time zone are locked once an order exists. Before that, a new currency needs `confirmedAmounts` if the shop has stored any amount. Send the complete section as `value`, and the `version` you last read as `basedOn`.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 409 `REGION_FIXED`, `SELLER_INCOMPLETE`, `SETTINGS_CHANGED`.
+        **Problem codes:** 409 `AMOUNTS_NOT_CONFIRMED`, `REGION_FIXED`, `SELLER_INCOMPLETE`, `SETTINGS_CHANGED`.
       operationId: settingsSaveRegion
       requestBody:
         content:
@@ -14845,6 +14952,7 @@ paths:
       tags:
       - Settings
       x-problem-codes:
+      - 409 AMOUNTS_NOT_CONFIRMED
       - 409 REGION_FIXED
       - 409 SELLER_INCOMPLETE
       - 409 SETTINGS_CHANGED
@@ -18495,6 +18603,9 @@ components:
       type: object
       description: An API key's metadata. The secret itself is not stored.
       properties:
+        adoptedBy:
+          type: string
+          description: The name of the administrator who last adopted the key.
         createdAt:
           type: string
           format: date-time
@@ -18517,6 +18628,12 @@ components:
         name:
           type: string
           description: The display name.
+        orphanedAt:
+          type: string
+          format: date-time
+          description: "When the key's administrator was found to have lost that role.\
+            \ The key expires within a day of this time, unless an administrator adopts\
+            \ it."
         revokedAt:
           type: string
           format: date-time
@@ -20369,6 +20486,33 @@ components:
       required:
       - email
       - password
+    CurrencyPreview:
+      type: object
+      description: "The stored amounts, which keep their number of minor units when\
+        \ the currency changes."
+      properties:
+        amounts:
+          type: array
+          description: "The first 1,000 amounts."
+          items:
+            $ref: "#/components/schemas/StoredAmount"
+        confirmation:
+          type: string
+          description: "The value to send as `confirmedAmounts`. It is valid for this\
+            \ currency, until an amount changes."
+        currencyDigits:
+          type: integer
+          format: int32
+          description: The number of decimals of the new currency.
+        total:
+          type: integer
+          format: int32
+          description: The number of all amounts.
+      required:
+      - amounts
+      - confirmation
+      - currencyDigits
+      - total
     CustomerClaim:
       type: object
       description: "A customer's coupon or waitlist entry, as shown to staff."
@@ -29862,6 +30006,10 @@ components:
       type: object
       description: The regional settings to save.
       properties:
+        confirmedAmounts:
+          type: string
+          description: The `confirmation` of the currency preview; required to change
+            the currency of a shop that has prices or other amounts.
         country:
           type: string
           description: The ISO 3166-1 alpha-2 country code.
@@ -32326,6 +32474,35 @@ components:
       - hours
       - id
       - licence
+      - name
+    StoredAmount:
+      type: object
+      description: An amount of money that the merchant has entered.
+      properties:
+        amount:
+          type: integer
+          format: int64
+          description: "The amount, in minor units of the shop's currency."
+        kind:
+          type: string
+          description: What the amount is for.
+          enum:
+          - DELIVERY_COST
+          - FREE_DELIVERY_FROM
+          - DISCOUNT
+          - DISCOUNT_MAX
+          - MINIMUM_SUBTOTAL
+          - SALE_PRICE
+          - CASE_PRICE
+          - WINE_PRICE
+          - FORMER_PRICE
+        name:
+          type: string
+          description: "The name of its wine, case, sale, delivery zone, coupon campaign\
+            \ or discount code; empty for the flat delivery rate."
+      required:
+      - amount
+      - kind
       - name
     StoryForm:
       type: object

@@ -29,7 +29,11 @@ export async function withKey<T>(
   send: (key: string) => Promise<T>,
 ) {
   const collection = path.split(/[/?]/)[2] ?? "";
-  const file = body instanceof Blob && [body.size, (body as File).name, (body as File).lastModified];
+  const file = body instanceof Blob && [
+    body.size,
+    (body as File).name,
+    (body as File).lastModified,
+  ];
   const request = JSON.stringify([method, path, file || body]);
   const last = failed.get(collection);
   failed.delete(collection);

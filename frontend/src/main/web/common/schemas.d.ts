@@ -306,6 +306,9 @@ export interface paths {
     "/api/keys/{id}": {
         delete: operations["apiKeyRevoke"];
     };
+    "/api/keys/{id}/adoption": {
+        post: operations["apiKeyAdopt"];
+    };
     "/api/login-providers": {
         get: operations["providerLoginProviders"];
     };
@@ -866,6 +869,9 @@ export interface paths {
     "/api/settings/content": {
         put: operations["settingsPublishContent"];
     };
+    "/api/settings/currency-preview": {
+        get: operations["settingsPreviewCurrency"];
+    };
     "/api/settings/delivery": {
         put: operations["settingsSaveDelivery"];
     };
@@ -1348,12 +1354,14 @@ export interface components {
             waiting: number;
         };
         ApiKey: {
+            adoptedBy?: string;
             createdAt: string;
             createdBy: string;
             expiresAt?: string;
             id: string;
             lastUsedAt?: string;
             name: string;
+            orphanedAt?: string;
             revokedAt?: string;
             revokedBy?: string;
             roles: ("CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN")[];
@@ -1759,6 +1767,12 @@ export interface components {
             code?: string;
             email: string;
             password: string;
+        };
+        CurrencyPreview: {
+            amounts: components["schemas"]["StoredAmount"][];
+            confirmation: string;
+            currencyDigits: number;
+            total: number;
         };
         CustomerClaim: {
             campaignId: string;
@@ -3887,6 +3901,7 @@ export interface components {
             type: "refund.completed" | "refund.failed";
         };
         RegionForm: {
+            confirmedAmounts?: string;
             country: string;
             currency: string;
             vatPercent?: number;
@@ -4432,6 +4447,11 @@ export interface components {
             id: string;
             licence: string;
             name: components["schemas"]["ShortText"];
+        };
+        StoredAmount: {
+            amount: number;
+            kind: "DELIVERY_COST" | "FREE_DELIVERY_FROM" | "DISCOUNT" | "DISCOUNT_MAX" | "MINIMUM_SUBTOTAL" | "SALE_PRICE" | "CASE_PRICE" | "WINE_PRICE" | "FORMER_PRICE";
+            name: string;
         };
         StoryForm: {
             picture?: string;
@@ -6614,6 +6634,21 @@ export interface operations {
         };
         responses: {
             204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    apiKeyAdopt: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ApiKey"];
+                };
             };
             default: components["responses"]["Problem"];
         };
@@ -10242,6 +10277,23 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["SettingsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    settingsPreviewCurrency: {
+        parameters: {
+            query?: {
+                currencyCode?: string;
+                defaultFractionDigits?: number;
+                numericCode?: number;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["CurrencyPreview"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -17,7 +17,11 @@ export function CurrencyChange({ currency, view }: { currency: string; view: Vie
   // The view is reloaded after a rejected save, which may be due to a new amount.
   useEffect(() => void reload(), [view]);
   if (!preview)
-    return isUnavailable ? <p role="status">{text.serviceUnavailable}</p> : <Failure of={problem} />;
+    return isUnavailable ? (
+      <p role="status">{text.serviceUnavailable}</p>
+    ) : (
+      <Failure of={problem} />
+    );
 
   const { amounts, total, currencyDigits, confirmation } = preview;
   if (total === 0) return null;
@@ -34,8 +38,12 @@ export function CurrencyChange({ currency, view }: { currency: string; view: Vie
         <thead>
           <tr>
             <th scope="col">{words.amounts}</th>
-            <th scope="col" class="amount">{words.now}</th>
-            <th scope="col" class="amount">{words.afterwards}</th>
+            <th scope="col" class="amount">
+              {words.now}
+            </th>
+            <th scope="col" class="amount">
+              {words.afterwards}
+            </th>
           </tr>
         </thead>
         <tbody>

@@ -1,5 +1,6 @@
 import { apiPath, type PathFor } from "../../common/apiPath";
 import { all, load, withDetails } from "../../common/dataExport";
+import { isRejection } from "../../common/session";
 
 const size = 100;
 
@@ -13,6 +14,14 @@ export async function userData() {
     providers: await load("/api/users/me/providers"),
     orders: await ordersWithRecords(),
     coupons: await all(apiPath("/api/coupons", { size })),
+    ...(await participations().catch(noteIfClosed)),
+    restockNotices: await load("/api/restock-subscriptions"),
+    releaseReminders: await load("/api/release-reminders"),
+    emails: await all(apiPath("/api/notifications/mine", { size })),
+  };
+}
+
+const participations = async () => ({
     placesInReleases: await places(await all(apiPath("/api/sales", { size })), (id) =>
       apiPath("/api/sales/{id}/entries/me", { id }),
     ),
@@ -21,10 +30,12 @@ export async function userData() {
       (campaignId) => apiPath("/api/coupon-campaigns/{campaignId}/claims/me", { campaignId }),
     ),
     allocations: await load("/api/allocations/me"),
-    restockNotices: await load("/api/restock-subscriptions"),
-    releaseReminders: await load("/api/release-reminders"),
-    emails: await all(apiPath("/api/notifications/mine", { size })),
-  };
+});
+
+/** A shop that is not open shows customers no sale, which must not prevent the whole export. */
+function noteIfClosed(error: unknown) {
+  if (!isRejection(error, "SHOP_NOT_OPEN")) throw error;
+  return { placesAndAllocations: "unavailable until the shop opens" };
 }
 
 async function ordersWithRecords() {

@@ -153,7 +153,12 @@ class SettingsIT {
 
         var staff = Tokens.until(Instant.now().plusSeconds(600), Client.newCustomer(), "CELLAR");
         assertThat(
-                        client.get(path, "Cookie", "access=" + staff, "Sec-Fetch-Site", "same-origin")
+                        client.get(
+                                        path,
+                                        "Cookie",
+                                        "access=" + staff,
+                                        "Sec-Fetch-Site",
+                                        "same-origin")
                                 .status())
                 .isEqualTo(200);
         assertThat(

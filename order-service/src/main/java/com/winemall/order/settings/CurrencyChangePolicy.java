@@ -70,7 +70,8 @@ class CurrencyChangePolicy {
         for (var zone : delivery.zones()) {
             var name = Objects.requireNonNullElse(zone.name(), "");
             zone.prices()
-                    .forEach(it -> amounts.add(new StoredAmount(Kind.DELIVERY_COST, name, it.cost())));
+                    .forEach(it ->
+                            amounts.add(new StoredAmount(Kind.DELIVERY_COST, name, it.cost())));
             amounts.add(threshold(name, zone.freeFrom()));
         }
         return amounts;

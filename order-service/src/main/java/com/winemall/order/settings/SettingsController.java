@@ -32,6 +32,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
+import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
@@ -174,9 +175,17 @@ class SettingsController {
                     """)
     @RolesAllowed("ADMIN")
     @GetMapping("/api/settings/currency-preview")
-    CurrencyPreview previewCurrency(@RequestParam Currency currency) {
+    CurrencyPreview previewCurrency(@RequestParam String currency) {
+        var next =
+                Currency.availableCurrencies()
+                        .filter(it -> it.getCurrencyCode().equals(currency))
+                        .filter(it -> it.getDefaultFractionDigits() >= 0)
+                        .findAny()
+                        .orElseThrow(() ->
+                                ProblemException.invalid(
+                                        "currency", "must be a currency that customers pay with"));
         readModel.refresh();
-        return currencyChanges.preview(readModel.get(), currency);
+        return currencyChanges.preview(readModel.get(), next);
     }
 
     @Operation(
@@ -189,7 +198,12 @@ class SettingsController {
                     complete section as `value`, and the `version` you last read as `basedOn`.
                     """)
     @RolesAllowed("ADMIN")
-    @ProblemCodes({"409 AMOUNTS_NOT_CONFIRMED", "409 REGION_FIXED", "409 SELLER_INCOMPLETE", "409 SETTINGS_CHANGED"})
+    @ProblemCodes({
+        "409 AMOUNTS_NOT_CONFIRMED",
+        "409 REGION_FIXED",
+        "409 SELLER_INCOMPLETE",
+        "409 SETTINGS_CHANGED"
+    })
     @PutMapping("/api/settings/region")
     SettingsView saveRegion(Caller caller, @Valid @RequestBody Edit<RegionForm> edit) {
         var form = edit.value();

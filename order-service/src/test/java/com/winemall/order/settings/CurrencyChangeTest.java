@@ -63,7 +63,8 @@ class CurrencyChangeTest {
                         List.of("63"),
                         List.of(new DeliveryPrice(6, 0), new DeliveryPrice(null, 6_000)),
                         90_000L);
-        var shop = IN_WON.with(new DeliveryOffer(true, 3_000, null, null, List.of(), List.of(jeju)));
+        var shop =
+                IN_WON.with(new DeliveryOffer(true, 3_000, null, null, List.of(), List.of(jeju)));
         stored.addAll(Collections.nCopies(CurrencyChangePolicy.LISTED_MAX, BAROLO));
 
         var preview = policy.preview(shop, EURO);

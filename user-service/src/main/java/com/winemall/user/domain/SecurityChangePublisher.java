@@ -50,7 +50,14 @@ public class SecurityChangePublisher {
             SecurityChange change, CustomerId administrator, String name, List<String> subjects) {
         events.publishRequest(
                 new SecurityChangeMade(
-                        administrator, 0, name, change, subjects, List.of(), null, clock.instant()));
+                        administrator,
+                        0,
+                        name,
+                        change,
+                        subjects,
+                        List.of(),
+                        null,
+                        clock.instant()));
     }
 
     private void publish(

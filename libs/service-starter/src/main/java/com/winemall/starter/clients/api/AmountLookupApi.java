@@ -4,8 +4,7 @@ import com.winemall.starter.clients.ReadTimeout;
 import java.util.List;
 import org.springframework.web.service.annotation.GetExchange;
 
-/// Internal API that lists what a change of the shop's
-/// currency would reinterpret.
+/// Internal API that lists what a change of the shop's currency would reinterpret.
 @ReadTimeout(seconds = 2)
 public interface AmountLookupApi {
 

@@ -27,12 +27,14 @@ public final class AdultCheckInterceptor implements HandlerInterceptor {
     /// Returns whether a customer's request for this path needs proof of age while the adult check
     /// is `ACCESS`.
     public static boolean guardsCatalogueAt(String path) {
-        return CataloguePaths.PATTERNS.stream().anyMatch(pattern -> new AntPathMatcher().match(pattern, path));
+        return CataloguePaths.PATTERNS.stream()
+                .anyMatch(pattern -> new AntPathMatcher().match(pattern, path));
     }
 
     static void register(InterceptorRegistry registry, AgeCheck age) {
         registry.addInterceptor(new AdultCheckInterceptor(age, true)).addPathPatterns(ORDERING);
-        registry.addInterceptor(new AdultCheckInterceptor(age, false)).addPathPatterns(CataloguePaths.PATTERNS);
+        registry.addInterceptor(new AdultCheckInterceptor(age, false))
+                .addPathPatterns(CataloguePaths.PATTERNS);
     }
 
     @Override

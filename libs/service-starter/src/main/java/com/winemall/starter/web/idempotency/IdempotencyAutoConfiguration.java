@@ -7,5 +7,10 @@ import org.springframework.context.annotation.Import;
 
 /// Provides [IdempotencyService] and [ResponseReplayFilter].
 @AutoConfiguration(after = TransactionAutoConfiguration.class)
-@Import({IdempotencyService.class, PersonalDataEraser.class, IdempotencyKeyRepository.class, ResponseReplayFilter.class})
+@Import({
+    IdempotencyService.class,
+    PersonalDataEraser.class,
+    IdempotencyKeyRepository.class,
+    ResponseReplayFilter.class
+})
 public class IdempotencyAutoConfiguration {}

@@ -62,7 +62,8 @@ public class IdempotencyService {
             return null;
         }
         IdempotencyKey.requireValid(value);
-        return new IdempotencyKey(caller == null ? IdempotencyKey.ANONYMOUS : caller.id().toString(), value);
+        return new IdempotencyKey(
+                caller == null ? IdempotencyKey.ANONYMOUS : caller.id().toString(), value);
     }
 
     /// Hashes the method, path and body, to detect a key that is reused for a different request.

@@ -3,13 +3,14 @@ package com.winemall.starter.web.idempotency;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.secret.SecretCipher;
 import com.winemall.starter.secret.Sha256;
-import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.Caller;
+import jakarta.annotation.security.PermitAll;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.lang.annotation.Annotation;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -45,27 +46,28 @@ final class ResponseReplayFilter extends OncePerRequestFilter {
 
     private final IdempotencyKeyRepository keys;
     private final ServiceKeys serviceKeys;
-    private final AccessRules rules;
     private final HandlerExceptionResolver problems;
     private final List<RequestMatcher> exempt;
+    private final List<RequestMatcher> publicEndpoints;
 
     ResponseReplayFilter(
             IdempotencyKeyRepository keys,
             ServiceKeys serviceKeys,
-            AccessRules rules,
             @Qualifier("handlerExceptionResolver") HandlerExceptionResolver problems,
             @Qualifier("requestMappingHandlerMapping") RequestMappingHandlerMapping mappings) {
         this.keys = keys;
         this.serviceKeys = serviceKeys;
-        this.rules = rules;
         this.problems = problems;
-        this.exempt =
-                mappings.getHandlerMethods().entrySet().stream()
-                        .filter(it ->
-                                it.getValue().hasMethodAnnotation(TakesIdempotencyKey.class)
-                                        || it.getValue().hasMethodAnnotation(SafeToRepeat.class))
-                        .flatMap(it -> matchersOf(it.getKey()))
-                        .toList();
+        this.exempt = endpointsWith(mappings, Set.of(TakesIdempotencyKey.class, SafeToRepeat.class));
+        this.publicEndpoints = endpointsWith(mappings, Set.of(PermitAll.class));
+    }
+
+    private static List<RequestMatcher> endpointsWith(
+            RequestMappingHandlerMapping mappings, Set<Class<? extends Annotation>> annotations) {
+        return mappings.getHandlerMethods().entrySet().stream()
+                .filter(it -> annotations.stream().anyMatch(it.getValue()::hasMethodAnnotation))
+                .flatMap(it -> matchersOf(it.getKey()))
+                .toList();
     }
 
     private static Stream<RequestMatcher> matchersOf(RequestMappingInfo mapping) {
@@ -118,7 +120,9 @@ final class ResponseReplayFilter extends OncePerRequestFilter {
     private Attempt attemptOf(HttpServletRequest request) throws IOException {
         var body = request.getInputStream().readAllBytes();
         var person =
-                rules.isPublic(request) ? IdempotencyKey.ANONYMOUS : Caller.current().id().toString();
+                publicEndpoints.stream().anyMatch(it -> it.matches(request))
+                        ? IdempotencyKey.ANONYMOUS
+                        : Caller.current().id().toString();
         var identity =
                 String.join(
                         "\n",
