@@ -14510,23 +14510,12 @@ paths:
         **Roles:** `ADMIN`.
       operationId: settingsPreviewCurrency
       parameters:
-      - in: query
-        name: currencyCode
-        required: false
+      - description: The ISO 4217 code of the new currency.
+        in: query
+        name: currency
+        required: true
         schema:
           type: string
-      - in: query
-        name: defaultFractionDigits
-        required: false
-        schema:
-          type: integer
-          format: int32
-      - in: query
-        name: numericCode
-        required: false
-        schema:
-          type: integer
-          format: int32
       responses:
         "200":
           content:

@@ -10284,10 +10284,8 @@ export interface operations {
     };
     settingsPreviewCurrency: {
         parameters: {
-            query?: {
-                currencyCode?: string;
-                defaultFractionDigits?: number;
-                numericCode?: number;
+            query: {
+                currency: string;
             };
         };
         responses: {

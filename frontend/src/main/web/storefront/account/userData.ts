@@ -22,14 +22,14 @@ export async function userData() {
 }
 
 const participations = async () => ({
-    placesInReleases: await places(await all(apiPath("/api/sales", { size })), (id) =>
-      apiPath("/api/sales/{id}/entries/me", { id }),
-    ),
-    placesForCoupons: await places(
-      await all(apiPath("/api/coupon-campaigns", { size })),
-      (campaignId) => apiPath("/api/coupon-campaigns/{campaignId}/claims/me", { campaignId }),
-    ),
-    allocations: await load("/api/allocations/me"),
+  placesInReleases: await places(await all(apiPath("/api/sales", { size })), (id) =>
+    apiPath("/api/sales/{id}/entries/me", { id }),
+  ),
+  placesForCoupons: await places(
+    await all(apiPath("/api/coupon-campaigns", { size })),
+    (campaignId) => apiPath("/api/coupon-campaigns/{campaignId}/claims/me", { campaignId }),
+  ),
+  allocations: await load("/api/allocations/me"),
 });
 
 /** A shop that is not open shows customers no sale, which must not prevent the whole export. */

@@ -58,7 +58,8 @@ final class ResponseReplayFilter extends OncePerRequestFilter {
         this.keys = keys;
         this.serviceKeys = serviceKeys;
         this.problems = problems;
-        this.exempt = endpointsWith(mappings, Set.of(TakesIdempotencyKey.class, SafeToRepeat.class));
+        this.exempt =
+                endpointsWith(mappings, Set.of(TakesIdempotencyKey.class, SafeToRepeat.class));
         this.publicEndpoints = endpointsWith(mappings, Set.of(PermitAll.class));
     }
 
