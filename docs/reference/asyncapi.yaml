@@ -7848,7 +7848,7 @@ components:
             format: int64
           name:
             type: string
-            description: The name of that administrator.
+            description: The name of that administrator; empty if the shop has made the change by itself.
           change:
             $ref: "#/components/schemas/SecurityChange"
           subjects:
@@ -8650,6 +8650,7 @@ components:
         - ROLE_REMOVED
         - TWO_FACTOR_RESET
         - ADMINISTRATOR_RECOVERED
+        - ACCOUNT_DATA_LOST
         - WEBHOOK_ADDED
         - WEBHOOK_CHANGED
         - WEBHOOK_SECRET_REPLACED

@@ -4402,7 +4402,7 @@ paths:
   /api/keys/{id}/adoption:
     post:
       description: |-
-        A key whose administrator has lost that role has `orphanedAt`, and expires within a day. Adopting it restores its `expiresAt`, and keeps its secret. Any other valid key is returned unchanged. Requires a login within the last five minutes (step-up authentication).
+        A key whose administrator has lost that role has `orphanedAt`, and expires within a day. A `suspended` key has expired after a data loss. Adopting either restores its `expiresAt`, and keeps its secret. Any other valid key is returned unchanged. Requires a login within the last five minutes (step-up authentication).
 
         **Roles:** `ADMIN`.
 
@@ -18641,12 +18641,17 @@ components:
             - SUPPORT
             - ACCOUNTING
             - ADMIN
+        suspended:
+          type: boolean
+          description: "Whether a data loss has made the key expire, until an administrator\
+            \ adopts it."
       required:
       - createdAt
       - createdBy
       - id
       - name
       - roles
+      - suspended
     Attempt:
       type: object
       description: An entry attempt that did not result in an order.

@@ -1365,6 +1365,7 @@ export interface components {
             revokedAt?: string;
             revokedBy?: string;
             roles: ("CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN")[];
+            suspended: boolean;
         };
         Attempt: {
             at: string;

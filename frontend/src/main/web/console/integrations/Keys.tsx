@@ -20,18 +20,26 @@ const when = (at: string) => dayAndTime(at, date);
 
 type Key = Api["ApiKey"];
 
-const hasExpired = ({ expiresAt }: Key) => !!expiresAt && Date.parse(expiresAt) <= now();
+/** A suspended key can still be adopted or revoked. */
+const hasExpired = ({ expiresAt, suspended }: Key) =>
+  !suspended && !!expiresAt && Date.parse(expiresAt) <= now();
 
-const Adoption = ({ of: { id, name }, onAdopted }: { of: Key; onAdopted: (key: Key) => void }) => (
+const Adoption = ({
+  of: { id, name, suspended },
+  onAdopted,
+}: {
+  of: Key;
+  onAdopted: (key: Key) => void;
+}) => (
   <div class="notice warning">
-    <p>{text.apiKeys.orphaned}</p>
+    <p>{suspended ? text.apiKeys.suspended : text.apiKeys.orphaned}</p>
     <ConfirmButton
       label={text.apiKeys.adopt}
       title={text.apiKeys.adoptTitle({ name })}
       cancelLabel={text.keep}
       action={() => call("POST", apiPath("/api/keys/{id}/adoption", { id })).then(onAdopted)}
     >
-      <p>{text.apiKeys.adoptDetail}</p>
+      <p>{suspended ? text.apiKeys.suspended : text.apiKeys.adoptDetail}</p>
     </ConfirmButton>
   </div>
 );

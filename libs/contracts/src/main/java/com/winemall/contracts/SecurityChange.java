@@ -18,6 +18,8 @@ public enum SecurityChange {
     TWO_FACTOR_RESET,
     /// An account was given administrator access with a recovery link from the database.
     ADMINISTRATOR_RECOVERED,
+    /// The database of accounts has lost data, which ended all logins and suspended these API keys.
+    ACCOUNT_DATA_LOST,
     WEBHOOK_ADDED,
     WEBHOOK_CHANGED,
     WEBHOOK_SECRET_REPLACED,

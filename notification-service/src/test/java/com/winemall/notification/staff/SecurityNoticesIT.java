@@ -18,6 +18,7 @@ import com.winemall.notification.sending.EmailSending;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -98,6 +99,24 @@ class SecurityNoticesIT {
                         null,
                         TestClock.now()));
         assertThat(awaitEmails(administrator, 2).getLast()).containsPattern("Till 1\\s+Till 2");
+    }
+
+    @Test
+    void the_notice_of_a_data_loss_names_no_administrator_and_says_what_to_review() {
+        LINKS.send(
+                new SecurityChangeMade(
+                        new CustomerId(UUID.randomUUID()),
+                        0,
+                        "",
+                        SecurityChange.ACCOUNT_DATA_LOST,
+                        List.of("Till 1"),
+                        List.of(),
+                        null,
+                        TestClock.now()));
+
+        assertThat(awaitEmails(administrator, 1).getFirst())
+                .contains("Everyone was logged out", "Till 1", "repeat recent deletions")
+                .doesNotContain("Administrator:", "not authorised");
     }
 
     @Test

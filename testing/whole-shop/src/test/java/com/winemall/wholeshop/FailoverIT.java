@@ -167,6 +167,7 @@ class FailoverIT {
 
         replica.takeOver();
 
+        awaitLogoutAndLogIn();
         operator.awaitDataLosses(
                 "user-service",
                 "product-service",
@@ -276,6 +277,7 @@ class FailoverIT {
 
             standby.takeOver();
 
+            awaitLogoutAndLogIn();
             assertStaysUntilTheAuditHoldsIt(cancelled, other);
             operator.repairAll();
             assertEnded(cancelled, CANCELLED_EMAIL);
@@ -324,6 +326,13 @@ class FailoverIT {
         eventually()
                 .until(() ->
                         MALL.brokenRules().stream().noneMatch(it -> it.contains("no response")));
+    }
+
+    /// A data loss of user-service ends all sessions.
+    private static void awaitLogoutAndLogIn() {
+        soon().atMost(MallExtension.TIMEOUT)
+                .until(() -> MALL.client().get("/api/users/me", MALL.admin()).status() == 401);
+        MALL.logIn();
     }
 
     private void cancel(Placed order) {

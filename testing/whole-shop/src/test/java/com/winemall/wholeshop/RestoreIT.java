@@ -87,7 +87,9 @@ class RestoreIT {
             for (var database : DATABASES) {
                 backups.restore(database, database.equals("notifications") ? later : moment);
             }
-            PostgresBackups.query("select record_data_loss()::text", String.class);
+            for (var database : List.of("orders", "users")) {
+                MallDatabases.run(database, "select record_data_loss()::text");
+            }
             MALL.reopen();
             awaitWorkInProgress(orders);
             operator.awaitFindings(lostOrder);
@@ -128,7 +130,7 @@ class RestoreIT {
                         .post("/api/orders", customer.accessToken(), body, Map.of())
                         .expect(503);
         assertThat(rejection.body().get("code").asString()).isEqualTo("SELLING_STOPPED");
-        operator.awaitDataLosses("order-service");
+        operator.awaitDataLosses("order-service", "user-service");
         operator.resolveDataLosses();
     }
 

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 
 /// A second PostgreSQL server that follows the mall's by asynchronous streaming replication.
 final class Standby implements AutoCloseable {
@@ -36,16 +37,18 @@ final class Standby implements AutoCloseable {
     }
 
     /// The standby gets all that is committed by now, and nothing that is committed after this
-    /// call. It lacks at least one heartbeat of order-service, because a loss between two
-    /// heartbeats is left to the audit (ADR 68).
+    /// call. It lacks at least one heartbeat of order-service and of user-service, because a loss
+    /// between two heartbeats is left to the audit (ADR 68).
     void fallBehind() {
         var position = MallDatabases.run("orders", "select pg_current_wal_lsn()").getFirst();
         awaitTrue("pg_last_wal_replay_lsn() >= '%s'".formatted(position));
         follow("");
         awaitTrue("not exists (select from pg_stat_wal_receiver)");
         var heartbeats = "select sum(number) from database_heartbeat";
-        var received = MallDatabases.run("orders", heartbeats);
-        eventually().until(() -> !MallDatabases.run("orders", heartbeats).equals(received));
+        for (var database : List.of("users", "orders")) {
+            var received = MallDatabases.run(database, heartbeats);
+            eventually().until(() -> !MallDatabases.run(database, heartbeats).equals(received));
+        }
     }
 
     /// Stops the primary, promotes the standby, and restarts it at the primary's address.

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param expiresAt the expiry time; absent if the key does not expire
 /// @param orphanedAt when the key's administrator was found to have lost that role. The key expires
 ///   within a day of this time, unless an administrator adopts it
+/// @param suspended whether a data loss has made the key expire, until an administrator adopts it
 /// @param adoptedBy the name of the administrator who last adopted the key
 /// @param lastUsedAt when the key was last used, accurate to a minute
 /// @param revokedAt when the key was revoked
@@ -28,6 +29,7 @@ record ApiKey(
         String createdBy,
         @Nullable Instant expiresAt,
         @Nullable Instant orphanedAt,
+        boolean suspended,
         @Nullable String adoptedBy,
         @Nullable Instant lastUsedAt,
         @Nullable Instant revokedAt,

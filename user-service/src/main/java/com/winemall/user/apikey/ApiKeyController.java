@@ -101,7 +101,8 @@ class ApiKeyController {
             description =
                     """
                     A key whose administrator has lost that role has `orphanedAt`, and expires within
-                    a day. Adopting it restores its `expiresAt`, and keeps its secret. Any other
+                    a day. A `suspended` key has expired after a data loss.
+                    Adopting either restores its `expiresAt`, and keeps its secret. Any other
                     valid key is returned unchanged. Requires a login within the last five minutes
                     (step-up authentication).
                     """)

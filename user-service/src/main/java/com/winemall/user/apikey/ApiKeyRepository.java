@@ -41,7 +41,7 @@ public class ApiKeyRepository {
     private static final String COLUMNS =
             """
             id, name, roles, created_at, created_by, expires_at, orphaned_at, adopted_by,
-            last_used_at, revoked_at, revoked_by\
+            suspended, last_used_at, revoked_at, revoked_by\
             """;
     static final String IS_VALID =
             "revoked_at is null and (expires_at is null or expires_at > :now)";
@@ -97,8 +97,8 @@ public class ApiKeyRepository {
         return id;
     }
 
-    /// Makes the administrator responsible for an orphaned key, and restores its expiry time. A key
-    /// that is not orphaned stays as it is.
+    /// Makes the administrator responsible for an orphaned or suspended key, and restores its
+    /// expiry time. A key that is not orphaned stays as it is.
     ///
     /// @return empty if the key is unknown, revoked or expired
     Optional<ApiKey> adopt(UUID id, Caller administrator) {
@@ -109,8 +109,9 @@ public class ApiKeyRepository {
                                 update api_key
                                 set creator_id = :adopter, adopted_by = :by, adopted_at = :now,
                                     expires_at = planned_expires_at, planned_expires_at = null,
-                                    orphaned_at = null
-                                where id = :id and orphaned_at is not null and %s
+                                    orphaned_at = null, suspended = false
+                                where id = :id and orphaned_at is not null
+                                  and (%s or suspended and revoked_at is null)
                                 """
                                         .formatted(IS_VALID))
                         .param("adopter", administrator.id().value())
@@ -128,6 +129,28 @@ public class ApiKeyRepository {
             SecurityLog.about(administrator.id()).addKeyValue("keyId", id).log("API key adopted");
         }
         return key;
+    }
+
+    /// Makes all valid keys expire until they are [adopted][#adopt]. Their tokens are not revoked,
+    /// because that would outlast an adoption. A gateway exchanges a key again within a minute.
+    ///
+    /// @return the names of the keys
+    public List<String> suspendAll() {
+        return jdbc.sql(
+                        """
+                        with suspended as (
+                            update api_key
+                            set suspended = true, orphaned_at = :now, expires_at = :now,
+                                planned_expires_at = case when orphaned_at is null then expires_at
+                                                          else planned_expires_at end
+                            where %s
+                            returning id, name)
+                        select name from suspended order by id
+                        """
+                                .formatted(IS_VALID))
+                .param("now", utc(clock.instant()))
+                .query((row, _) -> row.getString("name"))
+                .list();
     }
 
     /// Revokes the keys that an administrator has created or adopted in the last seven days, and

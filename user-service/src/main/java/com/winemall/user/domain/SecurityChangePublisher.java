@@ -6,6 +6,7 @@ import com.winemall.contracts.user.LinkRequest.SecurityChangeMade;
 import com.winemall.tokens.Role;
 import java.time.Clock;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -58,6 +59,13 @@ public class SecurityChangePublisher {
                         List.of(),
                         null,
                         clock.instant()));
+    }
+
+    /// Reports a change that the shop has made by itself.
+    ///
+    /// @param cause the ID of what has caused it
+    public void reportWithoutAuthor(SecurityChange change, UUID cause, List<String> subjects) {
+        reportOfFormer(change, new CustomerId(cause), "", subjects);
     }
 
     private void publish(

@@ -164,6 +164,10 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
                 .update();
     }
 
+    public void deleteEveryToken() {
+        jdbc.sql("delete from email_token").update();
+    }
+
     @Override
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(

@@ -49,6 +49,9 @@ public class SessionRepository implements RetentionPolicyProvider {
     private static final Duration RETRY_GRACE_PERIOD = Duration.ofSeconds(30);
     private static final int USER_AGENT_MAX = 256;
 
+    /// A login that was not refreshed for this long has no valid access token.
+    private static final Duration IDLE_LOGIN_AGE = Duration.ofHours(1);
+
     /// How long each refresh token is valid.
     public static final Duration TOKEN_LIFETIME = Duration.ofDays(30);
 
@@ -205,6 +208,25 @@ public class SessionRepository implements RetentionPolicyProvider {
     public void endAll(CustomerId customerId, long version) {
         revocations.revoke(customerId, version);
         end("customer_id = :key", customerId.value(), Reason.PASSWORD_CHANGED);
+    }
+
+    /// Ends the logins of all users. The end of a login without a valid access token is backdated,
+    /// so that the gateways need not list it.
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void endEveryLogin() {
+        var now = clock.instant();
+        jdbc.sql(
+                        """
+                        update refresh_family family
+                        set end_reason = 'LOGGED_OUT',
+                            ended_at = case when exists (select from refresh_token
+                                                         where family_id = family.id and issued_at > :idle)
+                                            then :now else :idle end
+                        where ended_at is null
+                        """)
+                .param("now", utc(now))
+                .param("idle", utc(now.minus(IDLE_LOGIN_AGE)))
+                .update();
     }
 
     /// Ends the logins of a locked user.

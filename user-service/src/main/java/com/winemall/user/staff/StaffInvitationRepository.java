@@ -17,6 +17,8 @@ public interface StaffInvitationRepository extends Repository<StaffInvitation, U
 
     void delete(StaffInvitation invitation);
 
+    void deleteAll();
+
     /// @return how many invitations were deleted
     long deleteByCustomerId(UUID customerId);
 

@@ -139,7 +139,7 @@ public sealed interface LinkRequest extends Message {
     /// links to the console, and needs no token.
     ///
     /// @param customerId the administrator who made the change, or whose account has caused it
-    /// @param name the name of that administrator
+    /// @param name the name of that administrator; empty if the shop has made the change by itself
     /// @param subjects the names of the keys, or the address of the user, that the change is about
     /// @param roles the roles granted to the API key or user
     /// @param formerAdministrator the user whom the change is about, if that user was an

@@ -91,7 +91,7 @@ class InstallationIT {
         assertShopRuns(present);
 
         assertNewerDataBlocksRollback(previous);
-        server.run(undo);
+        assertThat(server.run(undo)).contains("stay as they were before the restore");
 
         assertShopRuns(previous);
         merchant.logIn();
@@ -150,7 +150,7 @@ class InstallationIT {
         assertShopRuns(versionOf(project()));
         server.run("docker compose kill");
         server.removeData();
-        server.run(guide.restoreLatest());
+        assertThat(server.run(guide.restoreLatest())).contains("ends all sessions");
 
         merchant.logIn();
         merchant.awaitStatus(first, "PREPARING");
