@@ -417,10 +417,7 @@ window.PortOne = {
                                 "did not arrive.*"
                                         + deadline
                                         + ".*Cuvée.*Tracking number.*verified as an adult"));
-        var refundButton =
-                page.getByRole(
-                        AriaRole.BUTTON,
-                        new Page.GetByRoleOptions().setName("Refund").setExact(true));
+        var refundButton = Console.moreActions(page).getByText(Pattern.compile("^Refund$"));
         assertThat(refundButton).hasCount(0);
 
         showDisputesAsInquiries();
