@@ -260,6 +260,25 @@ class AdmissionServiceIT {
     }
 
     @Test
+    void a_person_who_has_just_paid_is_admitted_again_before_redis_knows_of_the_payment() {
+        var terms = terms(10);
+        var pool = open(new PoolTerms(terms.poolId(), 10, 10, false, 0, terms.opensAt(), null));
+        var person = UUID.randomUUID();
+
+        for (long number = 1; number <= 10; number++) {
+            var result = decide(service, pool, arrival(person, null, 1));
+
+            assertThat(result).isInstanceOf(AdmissionResult.Admitted.class);
+            var admission = ((AdmissionResult.Admitted) result).admission();
+            assertThat(admission.number()).isEqualTo(number);
+            sell(admission);
+        }
+
+        awaitSold(pool, 10);
+        assertNoDrift(pool);
+    }
+
+    @Test
     void sold_units_count_for_the_limit_per_person_and_released_ones_do_not() {
         var terms = terms(10);
         var pool =

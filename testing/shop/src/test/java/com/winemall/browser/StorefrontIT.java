@@ -329,9 +329,6 @@ class StorefrontIT extends ShoppingTest {
         button("Order one bottle").click();
         assertThat(heading(ADMITTED)).isVisible();
         customer.orderOf(customer.entryIn(release)).pay();
-        // Redis learns of the payment at the next reconciliation, and rejects an entry until then.
-        var statistics = release.path() + "/statistics";
-        eventually().until(() -> merchant.read(statistics).get("paid").asInt() == 1);
         page.reload();
 
         button("Order more").click();

@@ -1,5 +1,6 @@
 package com.winemall.firstcome.admission;
 
+import java.util.Set;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.firstcome.pool.Admission;
@@ -42,8 +43,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Admits people to pools in first-come, first-served order. Redis decides in one round trip, and a
-/// rejection needs no database. An admission or a lot is returned only after PostgreSQL has stored
-/// it.
+/// rejection needs no database, unless it is for an unpaid admission. An admission or a lot is
+/// returned only after PostgreSQL has stored it.
 ///
 /// Every method throws, or fails its futures with, Spring's `DataAccessException` if Redis does not
 /// respond, and [com.winemall.starter.database.commit.GroupCommit.OverloadedException] if too many
@@ -132,7 +133,9 @@ public class AdmissionService {
         }
         var entered = enter(poolId, arrivals);
         // Redis decides no arrival until a draw is stored, so all of them wait for its commit.
-        if (entered.hasDrawn() || entered.entries().isEmpty()) {
+        if (entered.hasDrawn()
+                || entered.entries().isEmpty()
+                        && entered.replies().stream().noneMatch(ScriptReply::isAlreadyUnpaid)) {
             return store(poolId, arrivals, entered).stream()
                     .map(CompletableFuture::completedFuture)
                     .toList();
@@ -144,7 +147,7 @@ public class AdmissionService {
         return IntStream.range(0, arrivals.size())
                 .mapToObj(i -> {
                     var reply = entered.replies().get(i);
-                    return reply.hasEntry(1) || reply.text(0).equals(UNWRITTEN)
+                    return reply.hasEntry(1) || reply.text(0).equals(UNWRITTEN) || reply.isAlreadyUnpaid()
                             ? stored.thenApply(attempts -> attempts.get(i))
                             : CompletableFuture.completedFuture(
                                     attempt(reply, arrivals.get(i).person(), Map.of()));
@@ -176,12 +179,17 @@ public class AdmissionService {
             UUID poolId, List<Arrival> arrivals, PoolScriptClient.Entered entered) {
         var entries = entered.entries();
         var rejections = writer.write(entries);
+        var settled = settledMeanwhile(poolId, arrivals, entered.replies());
 
         List<AdmissionAttempt> attempts = new ArrayList<>();
         List<Integer> toRetry = new ArrayList<>();
         for (int i = 0; i < arrivals.size(); i++) {
             var reply = entered.replies().get(i);
-            attempts.add(attempt(reply, arrivals.get(i).person(), rejections));
+            var person = arrivals.get(i).person();
+            attempts.add(
+                    reply.isAlreadyUnpaid() && settled.contains(reply.admission(1, person).ticket())
+                            ? new AdmissionAttempt.Retry(ATTEMPT_DELAY, Wait.QUEUE)
+                            : attempt(reply, person, rejections));
             // These arrivals can be retried at once. They had to wait for the lottery's draw or for
             // their own entry to be stored, and the write above has advanced both.
             if (reply.text(0).equals(BEHIND)
@@ -195,6 +203,24 @@ public class AdmissionService {
             toRetry.forEach(i -> attempts.set(i, retried.next()));
         }
         return attempts;
+    }
+
+    /// Redis learns of a payment only at the next reconciliation, so it may reject a person for an
+    /// admission that is no longer unpaid. This starts that reconciliation.
+    ///
+    /// @return the tickets of such admissions
+    private Set<Long> settledMeanwhile(
+            UUID poolId, List<Arrival> arrivals, List<ScriptReply> replies) {
+        var unpaid =
+                IntStream.range(0, arrivals.size())
+                        .filter(i -> replies.get(i).isAlreadyUnpaid())
+                        .mapToObj(i -> replies.get(i).admission(1, arrivals.get(i).person()))
+                        .toList();
+        var settled = unpaid.isEmpty() ? Set.<Long>of() : admissions.settledAmong(poolId, unpaid);
+        if (!settled.isEmpty()) {
+            dirtyPools.add(poolId);
+        }
+        return settled;
     }
 
     /// Retries the arrivals with new references. An earlier attempt may have become an admission

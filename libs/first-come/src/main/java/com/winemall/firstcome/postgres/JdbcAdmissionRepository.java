@@ -1,5 +1,6 @@
 package com.winemall.firstcome.postgres;
 
+import java.util.Set;
 import static com.winemall.starter.database.jdbc.SqlArrays.booleans;
 import static com.winemall.starter.database.jdbc.SqlArrays.ints;
 import static com.winemall.starter.database.jdbc.SqlArrays.longs;
@@ -219,6 +220,19 @@ public class JdbcAdmissionRepository {
                 .param("reference", reference)
                 .query(JdbcAdmissionRepository::readAdmission)
                 .list();
+    }
+
+    /// Returns the tickets of those admissions that were sold or released.
+    public Set<Long> settledAmong(UUID poolId, List<Admission> candidates) {
+        return jdbc.sql(
+                        """
+                        select ticket from admission
+                        where pool_id = :id and ticket = any(:tickets) and state in ('SOLD', 'RELEASED')
+                        """)
+                .param("id", poolId)
+                .param("tickets", longs(candidates, Admission::ticket))
+                .query((row, _) -> row.getLong("ticket"))
+                .set();
     }
 
     /// Returns the person's latest admission that is waiting, admitted or sold.

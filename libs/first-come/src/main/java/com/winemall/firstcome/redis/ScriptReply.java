@@ -34,6 +34,11 @@ public record ScriptReply(UUID poolId, List<?> items) {
         return Long.parseLong(text(i));
     }
 
+    /// Returns whether `enter.lua` has rejected an arrival because of an unpaid admission.
+    public boolean isAlreadyUnpaid() {
+        return text(0).equals("ALREADY") && text(1).startsWith("H|");
+    }
+
     public boolean hasEntry(int i) {
         return i < items.size() && items.get(i) instanceof StreamEntry;
     }
