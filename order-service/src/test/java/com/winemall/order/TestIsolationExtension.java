@@ -1,5 +1,6 @@
 package com.winemall.order;
 
+import com.winemall.order.shop.StopTracker;
 import java.util.List;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -45,6 +46,8 @@ final class TestIsolationExtension implements BeforeEachCallback {
     public void beforeEach(ExtensionContext context) {
         var service = SpringExtension.getApplicationContext(context);
         service.getBean(ShortenedTimeouts.class).restore();
+        // A stop of the last test must end before this one advances the clock.
+        service.getBean(StopTracker.class).refresh();
         var jdbc = service.getBean(JdbcClient.class);
         STATEMENTS.forEach(it -> jdbc.sql(it).update());
     }

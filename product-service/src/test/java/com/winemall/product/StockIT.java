@@ -1,5 +1,8 @@
 package com.winemall.product;
 
+import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.beans.factory.annotation.Autowired;
+import com.winemall.product.stock.OutageHoldKeeper;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -283,6 +286,32 @@ class StockIT {
                         .query(String.class)
                         .single()
                         .equals("EXPIRED"));
+    }
+
+    @Test
+    void a_hold_that_ran_out_during_an_outage_is_not_given_to_a_backorder(
+            @Autowired OutageHoldKeeper keeper, @Autowired TransactionOperations transaction) {
+        var wine = wines.add(1);
+        var unpaid = anOrder();
+        var waiting = anOrder();
+        commands.send(reserve(unpaid, HOLD, units(wine, 1)));
+        replies.await(reply -> reply.orderId().equals(unpaid));
+        commands.send(reserveOrBackorder(waiting, units(wine, 1)));
+        replies.await(reply -> reply.orderId().equals(waiting));
+
+        // One transaction hides the expiry from the sweeper, which does not run in an outage.
+        transaction.executeWithoutResult(_ -> {
+            jdbc.sql("update stock_hold set expires_at = :at where order_id = :id")
+                    .param("at", utc(TestClock.now().minusSeconds(10)))
+                    .param("id", unpaid.value())
+                    .update();
+            keeper.keepHoldsAfter(Duration.ofSeconds(60));
+        });
+        TestClock.RUNNING.advance(Duration.ofSeconds(5));
+
+        commands.send(new CommitStock(id(unpaid, "commit"), unpaid, List.of(units(wine, 1))));
+        replies.await(reply -> reply instanceof StockCommitted it && it.orderId().equals(unpaid));
+        assertThat(stock(wine)).isEqualTo(new Stock(0, 0, 0, 1));
     }
 
     @Test

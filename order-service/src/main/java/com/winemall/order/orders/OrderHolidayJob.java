@@ -1,12 +1,13 @@
 package com.winemall.order.orders;
 
+import java.time.Instant;
 import com.winemall.starter.jobs.PollingJob;
 import java.time.Duration;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/// While the shop is closed, this polling job moves the deadlines to pay and to collect, so that
-/// customers see them immediately. An order that it has missed is moved when it becomes due.
+/// During a holiday and after a stop, this polling job moves the deadlines to pay and to collect,
+/// so that customers see them immediately. An order that it has missed is moved when it is due.
 @Component
 class OrderHolidayJob implements PollingJob {
 
@@ -38,9 +39,10 @@ class OrderHolidayJob implements PollingJob {
 
     @Override
     public int handleDue(int max) {
+        var stoppedUntil = calendar.stoppedUntil().orElse(Instant.EPOCH);
         var running =
                 calendar.closedUntil()
-                        .map(until -> orders.withDeadlineCountingBefore(until, max))
+                        .map(until -> orders.withDeadlineCountingBefore(until, stoppedUntil, max))
                         .orElse(Set.of());
         if (!running.isEmpty()) {
             orderChanges.changeAll(

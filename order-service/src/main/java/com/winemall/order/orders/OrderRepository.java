@@ -54,8 +54,8 @@ public interface OrderRepository {
     List<Order> replacementsOf(Set<OrderId> ids);
 
     /// Returns orders whose deadline to pay or to collect was not moved for all closed days up to
-    /// this time.
-    Set<OrderId> withDeadlineCountingBefore(Instant time, int max);
+    /// `closedUntil`, or up to `stoppedUntil` for a short payment window, which ignores holidays.
+    Set<OrderId> withDeadlineCountingBefore(Instant closedUntil, Instant stoppedUntil, int max);
 
     /// A customer's orders, newest first.
     ///

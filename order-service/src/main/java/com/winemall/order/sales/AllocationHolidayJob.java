@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// While the shop is closed, this polling job moves the ends of open allocations, so that their
-/// customers learn the new end at once.
+/// During a holiday and after a stop, this polling job moves the ends of open allocations, so that
+/// their customers learn the new end at once.
 @Component
 class AllocationHolidayJob implements PollingJob {
 

@@ -23,7 +23,7 @@ public class HolidayCache implements ChannelListener {
     private static final String CHANNEL = "holiday_changed";
 
     /// No deadline runs for longer than this.
-    private static final Duration LOOKBACK = Duration.ofDays(366);
+    static final Duration LOOKBACK = Duration.ofDays(366);
 
     private final HolidayPlanRepository plans;
     private final PastHolidayRepository past;

@@ -82,7 +82,7 @@ class PublicHolidayCacheTest {
     void a_period_that_the_shops_holiday_moves_to_a_weekend_runs_to_monday() {
         var law = new ConsumerLaw("KR", ZoneId.of("UTC"), 7);
         var wednesday = Instant.parse("2027-01-06T12:00:00Z");
-        var threeDays = new ClosedDays.Period(wednesday, Instant.parse("2027-01-09T12:00:00Z"));
+        var threeDays = ClosedDays.Period.holiday(wednesday, Instant.parse("2027-01-09T12:00:00Z"));
         var order = deliveredAt(anOrder(), wednesday);
 
         var period = WithdrawalPeriod.of(order, law, new ClosedDays(List.of(threeDays)), HOLIDAYS);

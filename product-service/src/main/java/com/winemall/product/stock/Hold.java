@@ -125,7 +125,7 @@ public record Hold(
         /// Units of the unpaid order were sold at the POS, so the order cannot be paid.
         record SoldAtPos() implements State {}
 
-        /// The hold expired and the units are for sale again.
+        /// The hold expired and the units are for sale again. The shop can still renew it.
         record Expired(Instant expiredAt) implements State {}
 
         /// The order was paid, then ended, and its units were returned.

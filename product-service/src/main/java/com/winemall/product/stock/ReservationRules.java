@@ -1,5 +1,8 @@
 package com.winemall.product.stock;
 
+import org.jspecify.annotations.Nullable;
+import com.winemall.contracts.SaleId;
+import com.winemall.contracts.OrderId;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.WhenOutOfStock;
@@ -39,6 +42,37 @@ final class ReservationRules {
         }
         return ReservationReplies.of(
                 command.commandId(), command.orderId(), holds.of(command.orderId()), stocks);
+    }
+
+    /// Holds the units of an order's expired holds again, if all of them are still free.
+    void renewExpired(OrderId orderId, Instant until) {
+        var lines = holds.notReleased(orderId);
+        if (!lines.stream().allMatch(it -> it.state() instanceof State.Held || isRenewable(it))) {
+            return;
+        }
+        for (var hold : lines) {
+            if (hold.state() instanceof State.Expired) {
+                var sale = openSaleOf(hold);
+                if (sale == null) {
+                    stock(hold.productId()).hold(hold.quantity());
+                } else {
+                    allotments.draw(sale, hold.quantity());
+                }
+                holds.put(hold.to(new State.Held(until)));
+            }
+        }
+    }
+
+    private boolean isRenewable(Hold hold) {
+        return hold.state() instanceof State.Expired
+                && available(openSaleOf(hold), hold.productId()) >= hold.quantity();
+    }
+
+    /// Returns null if the hold's units belong to the general stock.
+    private @Nullable SaleId openSaleOf(Hold hold) {
+        return hold.saleId() != null && allotments.open(hold.saleId()) != null
+                ? hold.saleId()
+                : null;
     }
 
     private void decide(ReserveStock command) {
@@ -105,7 +139,10 @@ final class ReservationRules {
 
     /// Returns the units available to this order, from general stock or from its sale.
     private int available(ReserveStock command, ProductId productId) {
-        var sale = command.saleOf(productId);
+        return available(command.saleOf(productId), productId);
+    }
+
+    private int available(@Nullable SaleId sale, ProductId productId) {
         return sale == null
                 ? stock(productId).reservableUnits()
                 : allotments.remaining(sale, productId);

@@ -44,13 +44,17 @@ final class ReturnRules {
             if (hold == null) {
                 continue;
             }
-            if (hold.state() instanceof State.Held && line.quantity() < hold.quantity()) {
+            boolean isHeld = hold.state() instanceof State.Held;
+            if ((isHeld || hold.state() instanceof State.Expired)
+                    && line.quantity() < hold.quantity()) {
                 holds.put(
                         line.quantity() == 0
                                 ? hold.to(new State.Released())
                                 : hold.withQuantity(line.quantity()));
-                releaseUnits(hold, hold.quantity() - line.quantity());
-                backorders.serve(stock(hold.productId()));
+                if (isHeld) {
+                    releaseUnits(hold, hold.quantity() - line.quantity());
+                    backorders.serve(stock(hold.productId()));
+                }
             } else if (hold.state() instanceof State.Committed before) {
                 restockRemoved(command, hold, before, before.adjusted(hold.quantity(), line));
             }
@@ -143,11 +147,12 @@ final class ReturnRules {
                 holds.put(hold.to(new State.Released()));
                 backorders.serve(stock);
             }
+            // A late extension must not renew it.
+            case State.Expired _ -> holds.put(hold.to(new State.Released()));
             // These holds have already ended, so there is nothing to release.
             case State.Rejected _,
                     State.Committed _,
                     State.Released _,
-                    State.Expired _,
                     State.SoldAtPos _,
                     State.Returned _ -> {}
         }

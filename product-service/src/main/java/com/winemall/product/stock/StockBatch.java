@@ -131,26 +131,36 @@ public final class StockBatch {
     /// one of its products. A duplicate command finds the hold already extended, and gets the same
     /// reply. A hold that already lasts longer than requested is not shortened, but its request is
     /// rejected too if there are backorders.
+    ///
+    /// Time that the shop grants also renews an expired hold whose units are still free, because
+    /// the request may follow an outage.
     public ExtensionReply handle(ExtendHold command) {
+        if (command.despiteBackorders() && command.until().isAfter(now)) {
+            reservations.renewExpired(command.orderId(), command.until());
+        }
         var lines = holds.notReleased(command.orderId());
         if (lines.isEmpty() || !lines.stream().allMatch(hold -> canExtend(hold, command))) {
             return new HoldNotExtended(command.commandId(), command.orderId());
         }
         lines.stream()
-                .filter(hold -> !isHeldUntil(hold, command.until()))
+                .filter(hold -> expiresBefore(hold, command.until()))
                 .forEach(hold -> holds.put(hold.to(new State.Held(command.until()))));
         return new HoldExtended(command.commandId(), command.orderId(), command.until());
     }
 
     private boolean canExtend(Hold hold, ExtendHold command) {
+        // An order whose payment was lost with its database has to stay open until it is repaired.
+        if (hold.state() instanceof State.Committed) {
+            return command.despiteBackorders();
+        }
         return hold.state() instanceof State.Held(var expiresAt)
                 && (command.despiteBackorders()
                         || expiresAt.equals(command.until())
                         || stock(hold.productId()).waiting() == 0);
     }
 
-    private static boolean isHeldUntil(Hold hold, Instant until) {
-        return hold.state() instanceof State.Held(var expiresAt) && !expiresAt.isBefore(until);
+    private static boolean expiresBefore(Hold hold, Instant until) {
+        return hold.state() instanceof State.Held(var expiresAt) && expiresAt.isBefore(until);
     }
 
     public boolean has(ProductId productId) {

@@ -77,7 +77,8 @@ public class StockCommandHandler {
 
     private Optional<List<Outgoing>> handleOptimistically(
             List<? extends ProductCommand> commands, Scope scope, Instant now) {
-        if (!scope.sales().isEmpty()) {
+        // The renewal of a hold depends on the free units in a way that no tolerance covers.
+        if (!scope.sales().isEmpty() || commands.stream().anyMatch(ExtendHold.class::isInstance)) {
             return Optional.empty();
         }
         return stocks.snapshot(scope.products(), scope.orders(), now)

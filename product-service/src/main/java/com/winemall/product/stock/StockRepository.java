@@ -63,6 +63,9 @@ public interface StockRepository {
     /// enough free units for the first backorder.
     List<ProductId> toSweep(Instant now, int max);
 
+    /// Makes the holds that expire between these times, and have not ended, last until the second.
+    void keepHolds(Instant from, Instant until);
+
     /// Stores and returns the positions of backorders that have moved up.
     List<Hold> updatePositions(int max);
 

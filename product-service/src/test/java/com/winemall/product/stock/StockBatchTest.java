@@ -1,5 +1,6 @@
 package com.winemall.product.stock;
 
+import com.winemall.contracts.reply.ExtensionReply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -408,17 +409,56 @@ class StockBatchTest {
         stocks.put(ALMAVIVA, 5);
         reserve(order(1), units(ALMAVIVA, 4));
         waitFor(order(2), units(ALMAVIVA, 4));
+
+        assertThat(grantTime(order(1))).isInstanceOf(HoldExtended.class);
+    }
+
+    @Test
+    void time_that_the_shop_has_granted_renews_an_expired_hold() {
+        stocks.put(ALMAVIVA, 5);
+        reserve(order(1), units(ALMAVIVA, 4));
+        now = NOON.plus(HOLD);
+
+        assertThat(grantTime(order(1))).isInstanceOf(HoldExtended.class);
+
+        assertThat(reserve(order(2), units(ALMAVIVA, 2))).isInstanceOf(StockRejected.class);
+        assertThat(commit(order(1), units(ALMAVIVA, 4))).isInstanceOf(StockCommitted.class);
+    }
+
+    @Test
+    void an_expired_hold_is_not_renewed_once_its_units_are_taken_or_its_order_has_ended() {
+        stocks.put(ALMAVIVA, 8);
+        reserve(order(1), units(ALMAVIVA, 4));
+        reserve(order(2), units(ALMAVIVA, 1));
+        now = NOON.plus(HOLD);
+        reserve(order(3), units(ALMAVIVA, 5));
+        release(order(2), units(ALMAVIVA, 1));
+
+        assertThat(List.of(grantTime(order(1)), grantTime(order(2))))
+                .hasOnlyElementsOfType(HoldNotExtended.class);
+    }
+
+    @Test
+    void time_that_the_shop_has_granted_leaves_sold_units_sold() {
+        stocks.put(ALMAVIVA, 5);
+        reserve(order(1), units(ALMAVIVA, 4));
+        commit(order(1), units(ALMAVIVA, 4));
+
+        assertThat(grantTime(order(1))).isInstanceOf(HoldExtended.class);
+
+        now = NOON.plus(HOLD.multipliedBy(3));
+        assertThat(reserve(order(2), units(ALMAVIVA, 2))).isInstanceOf(StockRejected.class);
+    }
+
+    private ExtensionReply grantTime(OrderId order) {
         var granted =
                 new ExtendHold(
                         new CommandId("granted"),
-                        order(1),
+                        order,
                         List.of(units(ALMAVIVA, 4)),
                         NOON.plus(HOLD.multipliedBy(2)),
                         true);
-
-        var replies = stocks.inOneTransaction(now, batch -> List.of(batch.handle(granted)));
-
-        assertThat(replies).first().isInstanceOf(HoldExtended.class);
+        return stocks.inOneTransaction(now, batch -> List.of(batch.handle(granted))).getFirst();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package com.winemall.simulation;
 
+import java.util.LinkedHashMap;
+import java.time.Instant;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.order.backoffice.statement.Booking;
@@ -75,6 +77,9 @@ final class MerchantInvariantChecker {
 
     /// The seconds that the actions themselves take are not counted as time to act.
     private static final Duration SLACK = Duration.ofHours(1);
+
+    /// The polling jobs of one step take less simulated time than this.
+    private static final Duration TIME_OF_JOBS = Duration.ofSeconds(30);
 
     private final SimulatedShop shop;
 
@@ -347,6 +352,40 @@ final class MerchantInvariantChecker {
         if (shop.sales.containsKey(SaleKind.ALLOCATION)) {
             timeToTakeShares = timeToTakeShares.plus(time);
         }
+    }
+
+    /// Returns the time until each running deadline to pay or to collect.
+    Map<OrderNotes, Duration> timeLeftToAct() {
+        Map<OrderNotes, Duration> left = new LinkedHashMap<>();
+        for (var notes : shop.notes()) {
+            var deadline = deadlineOf(order(notes));
+            if (deadline != null && deadline.isAfter(shop.now())) {
+                left.put(notes, Duration.between(shop.now(), deadline));
+            }
+        }
+        return left;
+    }
+
+    /// Each customer has the time that was left when the stop began, however short it was.
+    void stopEnded(Map<OrderNotes, Duration> timeLeftBefore) {
+        var timeLeft = timeLeftToAct();
+        timeLeftBefore.forEach((notes, before) ->
+                require(
+                        timeLeft.getOrDefault(notes, Duration.ZERO)
+                                        .plus(TIME_OF_JOBS)
+                                        .compareTo(before)
+                                >= 0,
+                        DEADLINES,
+                        "The deadline of %s has run while the shop was stopped.",
+                        notes));
+    }
+
+    private static Instant deadlineOf(Order order) {
+        return switch (order.status()) {
+            case NOTPAYED -> order.paymentDueAt();
+            case READY -> order.handover().pickup().collectBy();
+            default -> null;
+        };
     }
 
     void checkDeadlines() {

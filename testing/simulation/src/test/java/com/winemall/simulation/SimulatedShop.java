@@ -106,6 +106,12 @@ final class SimulatedShop {
     /// The holidays that were really kept, and the one that is planned.
     final List<Period> holidays = new ArrayList<>();
 
+    /// The stops that have ended.
+    private final List<Period> stops = new ArrayList<>();
+
+    /// Null unless the shop is stopped.
+    private Instant stoppedSince;
+
     /// The bottles that have really come in, less those that have left without an order.
     Bottles supply = Bottles.NONE;
 
@@ -135,8 +141,32 @@ final class SimulatedShop {
         coupons.repliesTo(orchestrator);
         orders.sendsTo(orchestrator, stock);
         orders.emailsWith(unreadEmails::add);
-        orders.useCalendar(() ->
-                new ClosedDays(holidays.stream().filter(it -> !it.from().isAfter(now())).toList()));
+        orders.useCalendar(this::closedDays);
+    }
+
+    /// As `ShopCalendar`.
+    private ClosedDays closedDays() {
+        var periods = new ArrayList<>(stops);
+        holidays.stream().filter(it -> !it.from().isAfter(now())).forEach(periods::add);
+        if (stoppedSince != null) {
+            periods.add(Period.ongoingStop(stoppedSince, now()));
+        }
+        return new ClosedDays(periods);
+    }
+
+    void stop() {
+        stoppedSince = now();
+    }
+
+    void resume() {
+        stops.add(Period.stop(stoppedSince, now()));
+        stoppedSince = null;
+        moveDeadlines();
+    }
+
+    private void moveDeadlines() {
+        run(orders.tickHoliday());
+        sales.values().forEach(sale -> run(sale.change(LockedSale::skipClosedDays)));
     }
 
     /// @param staff the staff member who takes a phone order; otherwise null
@@ -240,9 +270,8 @@ final class SimulatedShop {
 
     /// Lets each polling job do what is due.
     void runJobs() {
-        if (!isOpen()) {
-            run(orders.tickHoliday());
-            sales.values().forEach(sale -> run(sale.change(LockedSale::skipClosedDays)));
+        if (isOnHoliday()) {
+            moveDeadlines();
         }
         sales.values().forEach(this::runJobsOf);
         run(orders.tick().and(orders.tickCalls()).and(stock.tick()));
@@ -297,8 +326,12 @@ final class SimulatedShop {
     }
 
     boolean isOpen() {
+        return stoppedSince == null && !isOnHoliday();
+    }
+
+    private boolean isOnHoliday() {
         return holidays.stream()
-                .noneMatch(it -> !now().isBefore(it.from()) && now().isBefore(it.until()));
+                .anyMatch(it -> !now().isBefore(it.from()) && now().isBefore(it.until()));
     }
 
     /// Returns the notes of all orders, the oldest first.

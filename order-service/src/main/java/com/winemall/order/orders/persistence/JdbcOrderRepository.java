@@ -315,15 +315,18 @@ class JdbcOrderRepository implements OrderRepository {
     }
 
     @Override
-    public Set<OrderId> withDeadlineCountingBefore(Instant time, int max) {
+    public Set<OrderId> withDeadlineCountingBefore(Instant closedUntil, Instant stoppedUntil, int max) {
         return jdbc.sql(
                         """
                         select id from customer_order
                         where due_at is not null and status in ('NOTPAYED', 'READY')
-                          and deadline_counts_from < :time
+                          and deadline_counts_from < case
+                              when status = 'READY' or payment_due_at - placed_at >= interval '1 hour'
+                              then :closedUntil::timestamptz else :stoppedUntil::timestamptz end
                         limit :max
                         """)
-                .param("time", utc(time))
+                .param("closedUntil", utc(closedUntil))
+                .param("stoppedUntil", utc(stoppedUntil))
                 .param("max", max)
                 .query((row, _) -> new OrderId(row.getObject("id", UUID.class)))
                 .set();

@@ -412,7 +412,7 @@ public final class StoredOrder {
     /// Closes the shop between these days after [#NOON], and goes to the first of them.
     public StoredOrder closed(int fromDay, int untilDay) {
         var periods = new ArrayList<>(closedDays.periods());
-        periods.add(new ClosedDays.Period(day(fromDay), day(untilDay)));
+        periods.add(ClosedDays.Period.holiday(day(fromDay), day(untilDay)));
         closedDays = new ClosedDays(periods);
         return at(day(fromDay));
     }

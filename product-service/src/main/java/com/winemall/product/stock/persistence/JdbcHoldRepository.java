@@ -46,6 +46,24 @@ class JdbcHoldRepository {
                 .list();
     }
 
+    /// It needs no lock on the stock, because no units move. A locked hold is being changed by
+    /// another instance.
+    void keep(Instant from, Instant until) {
+        jdbc.sql(
+                        """
+                        with expiring as materialized (
+                            select order_id, product_id from stock_hold
+                            where state = 'HELD' and expires_at between :from and :until
+                            for update skip locked)
+                        update stock_hold set expires_at = :until from expiring
+                        where stock_hold.order_id = expiring.order_id
+                          and stock_hold.product_id = expiring.product_id
+                        """)
+                .param("from", utc(from))
+                .param("until", utc(until))
+                .update();
+    }
+
     /// The first backorders of each of these products.
     Map<ProductId, List<Hold>> firstBackorders(List<Stock> stocks) {
         return jdbc

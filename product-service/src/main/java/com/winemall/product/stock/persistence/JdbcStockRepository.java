@@ -229,6 +229,11 @@ class JdbcStockRepository implements StockRepository {
     }
 
     @Override
+    public void keepHolds(Instant from, Instant until) {
+        holds.keep(from, until);
+    }
+
+    @Override
     public List<Hold> updatePositions(int max) {
         return jdbc.sql(
                         """

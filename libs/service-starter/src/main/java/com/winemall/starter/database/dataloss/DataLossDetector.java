@@ -46,7 +46,9 @@ class DataLossDetector extends Worker {
     @Override
     public void start() {
         database = dataLossRepository.identity();
-        if (dataLossRepository.hasHeartbeats()) {
+        var downtime = dataLossRepository.sinceLastHeartbeat();
+        if (downtime.isPresent()) {
+            dataLosses.startedAfter(downtime.get());
             dataLosses.check();
             publish();
         } else {

@@ -1,5 +1,6 @@
 package com.winemall.starter.database.dataloss;
 
+import java.time.Duration;
 import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
@@ -26,10 +27,12 @@ class DataLossRepository {
         return jdbc.sql("select id from database_identity").query(UUID.class).single();
     }
 
-    boolean hasHeartbeats() {
-        return jdbc.sql("select exists (select from database_heartbeat)")
-                .query(Boolean.class)
-                .single();
+    /// Returns empty for a new database.
+    Optional<Duration> sinceLastHeartbeat() {
+        return jdbc.sql(
+                        "select written_at, now() from database_heartbeat order by written_at desc limit 1")
+                .query((row, _) -> Duration.between(instant(row, "written_at"), instant(row, "now")))
+                .optional();
     }
 
     /// Writes a heartbeat, provided that the database has an earlier one.

@@ -1,5 +1,6 @@
 package com.winemall.starter.database.dataloss;
 
+import java.time.Duration;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.database.dataloss.DataLossRepository.Written;
 import com.winemall.starter.database.dataloss.Heartbeat.Writer;
@@ -42,6 +43,7 @@ public class DataLossService {
     private volatile @Nullable DataLoss open;
     private volatile @Nullable Instant lastNoticedAt;
     private volatile boolean isStartChecked;
+    private volatile Duration downtime = Duration.ZERO;
 
     DataLossService(
             DataLossRepository dataLossRepository,
@@ -67,6 +69,16 @@ public class DataLossService {
     /// changes this time. The value is cached and may be up to a second stale.
     public Optional<Instant> lastNoticedAt() {
         return Optional.ofNullable(lastNoticedAt);
+    }
+
+    /// Returns for how long no instance had written a heartbeat when this one started. After a
+    /// restore, that includes the lost period.
+    public Duration downtimeBeforeStart() {
+        return downtime;
+    }
+
+    void startedAfter(Duration downtime) {
+        this.downtime = downtime;
     }
 
     /// Reads [#lastNoticedAt] from the database.

@@ -194,7 +194,9 @@ public final class Order {
 
     @Internal
     public void requestPayment(Instant deadline) {
-        revision.edit().deadlineCountsFrom = revision.now();
+        // The saga has set the deadline, and a stop may have delayed its outcome since.
+        revision.edit().deadlineCountsFrom =
+                state.status == OrderStatus.PENDING ? placedAt() : revision.now();
         revision.edit().paymentDueAt = deadline;
         move(OrderTransition.REQUEST_PAYMENT, deadline);
     }

@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core.rules;
 
+import com.winemall.order.orders.core.payments.PaymentExtension;
 import com.winemall.contracts.QuietHours;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.fulfilment.Pickup;
@@ -58,7 +59,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
                                 Objects.requireNonNullElse(order.notifiedAt(), batch.now),
                                 order.placedAt().plus(EMAIL_DELAY_MAX)));
         var end = QuietHours.deadline(from, window, batch.settings.law().zone());
-        var later = QuietHours.isLong(window) ? batch.closedDays().postpone(end, from) : end;
+        var later = batch.closedDays().forWindow(window).postpone(end, from);
         boolean moves =
                 later.isAfter(batch.now)
                         && later.isAfter(Objects.requireNonNull(order.paymentDueAt()));
@@ -107,8 +108,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
         return true;
     }
 
-    /// Extends the deadline by closed days not yet accounted for. A payment window under an hour is
-    /// unchanged, because the customer is online.
+    /// Extends the deadline by closed days not yet accounted for.
     ///
     /// @return whether the deadline moves; that of a payment does so when product-service has
     ///   replied
@@ -117,22 +117,45 @@ public record DeadlineRules(Order order, OrderBatch batch) {
         if (!isReady && order.status() != OrderStatus.NOTPAYED) {
             return false;
         }
-        var closed = batch.closedDays();
         var since = Objects.requireNonNull(order.deadlineCountsFrom());
+        var all = batch.closedDays();
+        if (!all.lastEnd().isAfter(since)) {
+            return false;
+        }
+        var deadline = deadline();
+        var closed = isReady ? all : all.forWindow(Duration.between(order.placedAt(), deadline));
         if (!closed.lastEnd().isAfter(since)) {
             return false;
         }
         order.countDeadlineFrom(closed.lastEnd());
-        var deadline = deadline();
         var later = closed.postpone(deadline, since);
-        boolean moves =
-                later.isAfter(deadline)
-                        && (isReady
-                                || QuietHours.isLong(Duration.between(order.placedAt(), deadline)));
+        boolean moves = later.isAfter(deadline);
         if (moves) {
             moveTo(later);
         }
         return moves;
+    }
+
+    /// Resends an unanswered extension after a stop, because product-service may return later than
+    /// this service.
+    ///
+    /// @return whether the deadline moves, which it does when product-service has replied
+    boolean awaitExtensionAfterStop() {
+        boolean moves = lacksExtensionAfterStop() && deadline().isAfter(batch.now);
+        if (moves) {
+            new ExtensionRules(order, batch).grantAtLeast(deadline());
+        }
+        return moves;
+    }
+
+    /// Returns whether the order has met a stop, and its stock is not held for the time that the
+    /// customer is owed. Its expiry is then the shop's failure.
+    boolean lacksExtensionAfterStop() {
+        if (!batch.closedDays().hasStopAfter(order.placedAt())) {
+            return false;
+        }
+        var last = batch.extensions.find(order);
+        return last != null && last.status() != PaymentExtension.Status.GRANTED;
     }
 
     /// Sets the later deadline that staff have chosen. Other customers who wait for the wine do not

@@ -30,12 +30,13 @@ record TimeoutRules(Order order, OrderBatch batch) {
                 // The deadline moves if the shop is closed, if a ballot's winner was emailed late,
                 // or if staff have yet to review a bank transfer for this order.
                 if (deadlines().skipClosedDays()
+                        || deadlines().awaitExtensionAfterStop()
                         || deadlines().extendForWinnerEmail()
                         || deadlines().awaitTransferDecision()) {
                     // The order ends then, unless product-service has extended its hold.
                     order.setDueAt(batch.resendAt());
                 } else if (!new GraceRules(order, batch).defersExpiry()) {
-                    end(CancelReason.PAYMENT_TIMEOUT);
+                    end(deadlines().lacksExtensionAfterStop() ? CancelReason.OVERDUE : CancelReason.PAYMENT_TIMEOUT);
                 }
             }
             case READY -> {

@@ -1,5 +1,10 @@
 package com.winemall.order.orders.core.rules;
 
+import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
+import com.winemall.order.orders.core.fulfilment.ClosedDays.Period;
+import java.time.Duration;
+import static com.winemall.order.orders.core.StoredOrder.NOON;
+import static com.winemall.order.orders.core.StoredOrder.DUE;
 import static com.winemall.order.orders.core.StoredOrder.ID;
 import static com.winemall.order.orders.core.StoredOrder.anOrder;
 import static com.winemall.order.orders.core.StoredOrder.day;
@@ -103,6 +108,90 @@ class DeadlineRulesTest {
                 .extracting(ExtendHold::despiteBackorders)
                 .containsExactly(true);
         assertThat(holdIsExtended(away).order.paymentDueAt()).isEqualTo(day(6));
+    }
+
+    @Test
+    void a_stop_gives_even_a_short_time_to_pay_back_with_a_longer_hold() {
+        var unpaid = anOrder().paymentRequested();
+        unpaid.closedDays = stop(DUE.minusSeconds(40), DUE.plusSeconds(600));
+
+        unpaid.at(DUE.plusSeconds(600)).then(LockedOrder::handleDue);
+
+        assertThat(unpaid.batch.commands())
+                .extracting(ExtendHold::until)
+                .containsExactly(DUE.plusSeconds(700));
+        assertThat(holdIsExtended(unpaid).order.paymentDueAt()).isEqualTo(DUE.plusSeconds(640));
+        assertThat(unpaid.due().order.status()).isEqualTo(OrderStatus.TIMEOUT);
+    }
+
+    @Test
+    void no_order_expires_in_a_stop_however_long_it_lasts() {
+        var unpaid = anOrder().paymentRequested();
+        int moves = 0;
+
+        while (unpaid.order.dueAt().isBefore(day(1))) {
+            unpaid.closedDays =
+                    new ClosedDays(List.of(Period.ongoingStop(NOON, unpaid.order.dueAt())));
+            holdIsExtended(unpaid.due());
+            moves++;
+        }
+
+        assertThat(unpaid.order.status()).isEqualTo(OrderStatus.NOTPAYED);
+        assertThat(moves).isLessThan(12);
+    }
+
+    @Test
+    void a_stop_during_a_holiday_moves_a_short_time_to_pay() {
+        var unpaid = skip(anOrder().paymentRequested().closed(0, 5));
+        unpaid.closedDays =
+                new ClosedDays(
+                        List.of(
+                                Period.holiday(NOON, day(5)),
+                                Period.stop(NOON.plusSeconds(10), NOON.plusSeconds(40))));
+
+        assertThat(holdIsExtended(skip(unpaid)).order.paymentDueAt())
+                .isEqualTo(DUE.plusSeconds(30));
+    }
+
+    @Test
+    void a_stop_that_delayed_the_payment_request_counts() {
+        var late = anOrder().at(day(1));
+        late.closedDays = stop(NOON, day(1));
+
+        holdIsExtended(late.paymentRequested().then(LockedOrder::handleDue));
+
+        assertThat(late.order.paymentDueAt()).isEqualTo(DUE.plus(Duration.ofDays(1)));
+    }
+
+    @Test
+    void after_a_stop_an_order_waits_for_its_hold_and_does_not_lapse_if_the_stock_is_gone() {
+        var unpaid = anOrder().paymentRequested();
+        unpaid.closedDays = stop(NOON, day(1));
+        var request = unpaid.at(day(1)).then(LockedOrder::handleDue).batch.commands().getFirst();
+
+        assertThat(unpaid.due().batch.commands()).containsExactly(request);
+        unpaid.then(it -> it.extension().applyReply(new HoldNotExtended(request.commandId(), ID)));
+
+        assertThat(unpaid.due().order)
+                .extracting(Order::status, Order::reason)
+                .containsExactly(OrderStatus.CANCELLED, CancelReason.OVERDUE);
+    }
+
+    @Test
+    void a_stop_moves_the_deadline_of_a_pickup_unless_it_is_brief_and_long_before() {
+        it.closedDays = stop(day(1), day(1).plusSeconds(600));
+        assertThat(skip(it).batch.events()).isEmpty();
+
+        it.closedDays = stop(day(2), day(4));
+        assertThat(skip(it).event(OrderReady.class).collectBy()).isEqualTo(day(16));
+
+        it.closedDays = stop(day(16).minusSeconds(60), day(16).plusSeconds(60));
+        assertThat(it.due().event(OrderReady.class).collectBy())
+                .isEqualTo(day(16).plusSeconds(120));
+    }
+
+    private static ClosedDays stop(Instant from, Instant until) {
+        return new ClosedDays(List.of(Period.stop(from, until)));
     }
 
     @Test

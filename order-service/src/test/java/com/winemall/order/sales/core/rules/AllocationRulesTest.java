@@ -489,7 +489,7 @@ class AllocationRulesTest {
         var closed = NOON.plusSeconds(600);
         stored.closedDays =
                 new ClosedDays(
-                        List.of(new ClosedDays.Period(closed, closed.plus(Duration.ofDays(5)))));
+                        List.of(ClosedDays.Period.holiday(closed, closed.plus(Duration.ofDays(5)))));
 
         stored.at(closed).then(LockedSale::skipClosedDays).then(LockedSale::skipClosedDays);
 
@@ -520,7 +520,7 @@ class AllocationRulesTest {
     void a_share_does_not_lapse_during_a_holiday_even_if_the_end_was_not_moved_before() {
         stored.list(Map.of(KIM, 2));
         var opens = NOON.plus(Duration.ofDays(5));
-        stored.closedDays = new ClosedDays(List.of(new ClosedDays.Period(NOON, opens)));
+        stored.closedDays = new ClosedDays(List.of(ClosedDays.Period.holiday(NOON, opens)));
 
         stored.at(END).tick().at(opens);
 

@@ -702,7 +702,7 @@ class BallotTest {
     void closed_days_after_the_draw_move_the_end_of_all_wines_once() {
         open(1, 1);
         records.closedDays =
-                new ClosedDays(List.of(new ClosedDays.Period(CLOSING, DRAW.plusSeconds(60))));
+                new ClosedDays(List.of(ClosedDays.Period.holiday(CLOSING, DRAW.plusSeconds(60))));
 
         runTo(Step.SERVING);
 

@@ -226,7 +226,7 @@ class SeveralSharesTest {
         earmark(RED, 4);
         allot(WHITE);
         var days = Duration.ofDays(5);
-        red.closedDays = new ClosedDays(List.of(new ClosedDays.Period(NOON, NOON.plus(days))));
+        red.closedDays = new ClosedDays(List.of(ClosedDays.Period.holiday(NOON, NOON.plus(days))));
 
         change(offer -> offer.item(WHITE).skipClosedDays());
         red.at(END);
