@@ -130,7 +130,7 @@ export function ShopMethodFields({ of: { paymentMethods, pickup } }: { of: Api["
   const has = (method: Method) => chosen.some((it) => it.method === method);
   const setting = settingsIn("PAYMENT_METHODS", paymentMethods);
   const time = (name: "atPickupWithin" | "transferWithin") => (
-    <SettingField key={name} {...setting(name)} hint={words.timeHint} unit="days" />
+    <SettingField key={name} {...setting(name)} hint={words.timeHints[name]} unit="days" />
   );
   const account = (name: keyof Api["BankAccount"]) => ({
     name,

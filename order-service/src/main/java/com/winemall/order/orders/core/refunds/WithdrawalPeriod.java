@@ -4,7 +4,6 @@ import com.winemall.order.orders.core.fulfilment.ClosedDays;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.settings.ConsumerLaw;
-import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -38,13 +37,13 @@ public record WithdrawalPeriod(boolean hasBegun, @Nullable Instant end) {
         var fulfilment = order.fulfilment();
         var address = fulfilment == null ? null : fulfilment.address();
         var destination = address == null ? law.country() : address.country();
-        Predicate<LocalDate> isHoliday =
-                day -> holidays.includes(law.country(), day) || holidays.includes(destination, day);
+        Predicate<LocalDate> isWorkingDay =
+                day -> holidays.isWorkingDay(law.country(), day) && holidays.isWorkingDay(destination, day);
 
-        var statutory = endOfWorkingDay(agreed.withdrawalEnd(receivedAt), law.zone(), isHoliday);
+        var statutory = endOfWorkingDay(agreed.withdrawalEnd(receivedAt), law.zone(), isWorkingDay);
         return new WithdrawalPeriod(
                 true,
-                endOfWorkingDay(closed.postpone(statutory, receivedAt), law.zone(), isHoliday));
+                endOfWorkingDay(closed.postpone(statutory, receivedAt), law.zone(), isWorkingDay));
     }
 
     public boolean includes(Instant now) {
@@ -62,11 +61,9 @@ public record WithdrawalPeriod(boolean hasBegun, @Nullable Instant end) {
 
     /// Returns the first end of a working day that is not before the deadline.
     private static Instant endOfWorkingDay(
-            Instant deadline, ZoneId zone, Predicate<LocalDate> isHoliday) {
+            Instant deadline, ZoneId zone, Predicate<LocalDate> isWorkingDay) {
         var day = LocalDate.ofInstant(deadline.minusNanos(1), zone);
-        while (day.getDayOfWeek() == DayOfWeek.SATURDAY
-                || day.getDayOfWeek() == DayOfWeek.SUNDAY
-                || isHoliday.test(day)) {
+        while (!isWorkingDay.test(day)) {
             day = day.plusDays(1);
         }
         return day.plusDays(1).atStartOfDay(zone).toInstant();

@@ -88,7 +88,7 @@ record CorrectionRules(Order order, OrderBatch batch) {
 
         var remaining =
                 Collections.max(List.of(Duration.between(paidAt, promised), TIME_TO_PAY_MIN));
-        var deadline = new OfflinePaymentRules(order, batch).startTimeToPay(remaining);
+        var deadline = new OfflinePaymentRules(order, batch).startTimeToPay(ledger.method(), remaining);
         order.offline()
                 .setOfflinePayment(
                         ledger.withUsed(0)

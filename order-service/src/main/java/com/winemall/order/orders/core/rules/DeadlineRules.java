@@ -1,5 +1,7 @@
 package com.winemall.order.orders.core.rules;
 
+import com.winemall.contracts.PaymentMethod;
+import java.time.LocalDateTime;
 import com.winemall.order.orders.core.payments.PaymentExtension;
 import com.winemall.contracts.QuietHours;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
@@ -22,6 +24,8 @@ public record DeadlineRules(Order order, OrderBatch batch) {
 
     /// Staff can set a deadline up to this far ahead. The limit catches a mistyped year.
     private static final Duration AHEAD_MAX = Duration.ofDays(90);
+
+    private static final Duration DAY = Duration.ofDays(1);
 
     /// An email delayed for longer stops withholding the bottles from the next lot.
     private static final Duration EMAIL_DELAY_MAX = Duration.ofDays(3);
@@ -179,6 +183,25 @@ public record DeadlineRules(Order order, OrderBatch batch) {
         return isReady || order.offline().isReopened()
                 ? new Outcome.Extended(order)
                 : new Outcome.ReplyPending(order);
+    }
+
+    /// Returns how long a payment window lasts that starts now. A transfer's window runs only on
+    /// banking days, and has one more of them in which staff record the money. A window of less
+    /// than a day is meant for instant transfers.
+    Duration windowFor(PaymentMethod method, Duration within) {
+        if (method != PaymentMethod.TRANSFER || within.compareTo(DAY) < 0) {
+            return within;
+        }
+        var law = batch.settings.law();
+        var start = LocalDateTime.ofInstant(batch.now, law.zone());
+        var end = start.plus(within).plus(DAY);
+        for (var day = start.toLocalDate(); day.atStartOfDay().isBefore(end); day = day.plusDays(1)) {
+            if (!batch.publicHolidays.isWorkingDay(law.country(), day)) {
+                var from = Collections.max(List.of(start, day.atStartOfDay()));
+                end = end.plus(Duration.between(from, day.plusDays(1).atStartOfDay()));
+            }
+        }
+        return Duration.between(batch.now, end.atZone(law.zone()).toInstant());
     }
 
     /// Starts the pick-up window and returns its deadline.

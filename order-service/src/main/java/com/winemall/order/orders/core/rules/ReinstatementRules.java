@@ -112,7 +112,7 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
                         OrderOrigin.STAFF,
                         WhenOutOfStock.CANCEL,
                         null,
-                        within,
+                        new DeadlineRules(order, batch).windowFor(ledger.method(), within),
                         order.billing().minimumBottlesRemaining());
         var id = new OrderId(batch.ids.get());
         var placement = Placement.of(id, order.customerId(), terms, times, batch.now);

@@ -1,5 +1,9 @@
 package com.winemall.order.orders.core.rules;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import com.winemall.contracts.PaymentMethod;
+import java.time.LocalDate;
 import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.order.orders.core.fulfilment.ClosedDays.Period;
 import java.time.Duration;
@@ -188,6 +192,26 @@ class DeadlineRulesTest {
         it.closedDays = stop(day(16).minusSeconds(60), day(16).plusSeconds(60));
         assertThat(it.due().event(OrderReady.class).collectBy())
                 .isEqualTo(day(16).plusSeconds(120));
+    }
+
+    /// Monday 29 March 2027 is a public holiday.
+    @ParameterizedTest
+    @CsvSource({
+        "TRANSFER,  P2D,  2027-03-01T10:00:00Z, 2027-03-04T10:00:00Z",
+        "TRANSFER,  P2D,  2027-03-05T10:00:00Z, 2027-03-10T10:00:00Z",
+        "TRANSFER,  P2D,  2027-03-06T15:00:00Z, 2027-03-11T09:00:00Z",
+        "TRANSFER,  P2D,  2027-03-26T10:00:00Z, 2027-04-01T10:00:00Z",
+        "TRANSFER,  PT3H, 2027-03-06T10:00:00Z, 2027-03-06T13:00:00Z",
+        "AT_PICKUP, P2D,  2027-03-05T10:00:00Z, 2027-03-07T10:00:00Z"
+    })
+    void a_transfer_gets_banking_days_and_one_more_for_staff(
+            PaymentMethod method, Duration within, Instant chosenAt, Instant expected) {
+        var unpaid = anOrder().paymentRequested().at(chosenAt);
+        unpaid.publicHolidays = (_, day) -> day.equals(LocalDate.of(2027, 3, 29));
+
+        Instant deadline = unpaid.change(it -> it.offlinePayment().startTimeToPay(method, within));
+
+        assertThat(deadline).isEqualTo(expected);
     }
 
     private static ClosedDays stop(Instant from, Instant until) {
