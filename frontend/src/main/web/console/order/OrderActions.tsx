@@ -189,7 +189,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
         {mayCall("PUT /api/orders/{id}/delivery-method") && canSwitchMethod(order) && (
           <SwitchMethod order={order} reload={reload} />
         )}
-        {mayCall("DELETE /api/orders/{id}/packing") && isPaid && order.packedAt && (
+        {mayCall("DELETE /api/orders/{id}/packing") && isPaid && order.sentToCellarAt && (
           <Action
             title={text.unpack}
             successMessage={text.saved}

@@ -9,7 +9,7 @@ import { Page } from "../../common/Page";
 import { retryWhenLimited } from "../../common/retryWhenLimited";
 import { useQuery } from "../../common/router";
 import { casesOf } from "../../common/savings";
-import { get } from "../../common/session";
+import { call, get } from "../../common/session";
 import { shop } from "../../common/shop";
 import { useAction } from "../../common/useAction";
 import { shortId } from "../order/OrdersPage";
@@ -74,16 +74,21 @@ async function printSlips() {
  * name.
  */
 async function load(query: URLSearchParams): Promise<Slips> {
-  const id = query.get("order");
+  const chosen = query.get("order");
   const search = { scope: "all", status: "PREPARING", q: query.get("q") ?? "" } as const;
-  const found = id
-    ? [await get(apiPath("/api/orders/{id}", { id }))]
+  const found = chosen
+    ? [{ id: chosen }]
     : (await allOrders(search)).filter(isReadyToFulfil);
   const orders: Order[] = [];
   const boxes = new Map<string, Box>();
   const printed = new Set<string>();
-  for (const order of found) {
-    if (printed.has(order.id)) continue;
+  for (const { id } of found) {
+    if (printed.has(id)) continue;
+    // The browser can print the page at any time, so the customer must not cancel from now on.
+    const order = await retryWhenLimited(() =>
+      call("POST", apiPath("/api/orders/{id}/packing-slip", { id })),
+    );
+    if (!chosen && !isReadyToFulfil(order)) continue;
     const box = await loadBox(order);
     box.together.forEach(({ id }) => printed.add(id));
     boxes.set(order.id, box);

@@ -15,10 +15,10 @@ import type { OrderProps } from "./OrderProps";
 import { ReduceLineButton } from "./ReduceLineButton";
 
 /** Loads the returns of an order, unless its customer can simply cancel it. */
-export function useWithdrawals({ id, status, packedAt, boxId, hold, updatedAt }: Order) {
+export function useWithdrawals({ id, status, sentToCellarAt, boxId, hold, updatedAt }: Order) {
   const applies =
     ["SHIPPING", "DELIVERED", "COLLECTED"].includes(status) ||
-    (status === "PREPARING" && (packedAt || boxId)) ||
+    (status === "PREPARING" && (sentToCellarAt || boxId)) ||
     (hold === "WITHDRAWAL" && status !== "CANCELLED");
   const loaded = useLoaded(applies ? apiPath("/api/orders/{id}/withdrawals", { id }) : undefined);
   // Staff may decide on a request while the page is open.

@@ -14,7 +14,7 @@ export function OnHold({ order, reload }: OrderProps) {
   return (
     <StatusPanel title={title}>
       <p>{detail}</p>
-      {!order.packedAt && (
+      {!order.sentToCellarAt && (
         <div class="row">
           <CancelButton order={order} reload={reload} label={messages.status.cancel} />
         </div>

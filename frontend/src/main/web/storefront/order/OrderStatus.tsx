@@ -77,7 +77,7 @@ export function OrderStatus({ order, entries, refunds = [], reload, title, probl
                 {text.otherWines}
               </a>
             )}
-            {!order.packedAt && (
+            {!order.sentToCellarAt && (
               <CancelButton order={order} reload={reload} label={text.cancelPaid} />
             )}
           </div>

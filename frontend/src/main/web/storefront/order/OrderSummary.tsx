@@ -36,7 +36,7 @@ export function OrderSummary({
   const canCancelLines =
     unitsOf(order) > 1 &&
     !order.replaces &&
-    !order.packedAt &&
+    !order.sentToCellarAt &&
     ["NOTPAYED", "PREPARING", "READY"].includes(order.status);
   return (
     <aside class="stack" aria-label={text.summary}>
@@ -98,13 +98,13 @@ export function OrderSummary({
       <Destination order={order} />
       <GiftMessage of={order} />
       {order.boxId && <InBox key={order.updatedAt} order={order} reload={reload} />}
-      {order.fulfilment?.address && hasOpenAddress(order) && (
+      {order.fulfilment?.address && hasOpenAddress(order) && !order.sentToCellarAt && (
         <ChangeAddress order={order} reload={reload} />
       )}
       {order.status === "NOTPAYED" && order.fulfilment && !order.boxId && (
         <ChangeFulfilment order={order} reload={reload} />
       )}
-      {order.packedAt && order.status === "PREPARING" && <p class="soft">{delivery.packed}</p>}
+      {order.sentToCellarAt && order.status === "PREPARING" && <p class="soft">{order.packedAt ? delivery.packed : delivery.inCellar}</p>}
       {shop.invoices !== undefined && !order.replaces && <Invoices order={order} />}
       {canBeReordered(order) && (
         <div class="row">

@@ -64,6 +64,31 @@ class ShippingController {
 
     /// @param id the order ID
     @Operation(
+            summary = "Send an order to the cellar",
+            description =
+                    """
+                    Returns the order for its packing slip. For a paid delivery that is not on hold,
+                    sets `sentToCellarAt`, so that its customer can no longer cancel it. Idempotent.
+                    """)
+    @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
+    @NoStaffDecision
+    @ProblemCodes("404 ORDER_NOT_FOUND")
+    @PostMapping("/api/orders/{id}/packing-slip")
+    OrderView sendToCellar(@PathVariable UUID id) {
+        return orderChanges
+                .change(
+                        new OrderId(id),
+                        _ -> true,
+                        it -> {
+                            it.box().sendToCellar();
+                            return it.order();
+                        })
+                .map(OrderView::forStaff)
+                .orElseThrow(() -> OrderProblem.notFound(id));
+    }
+
+    /// @param id the order ID
+    @Operation(
             summary = "Mark an order as packed",
             description =
                     """
@@ -89,7 +114,7 @@ class ShippingController {
     /// @param id the order ID
     @Operation(
             summary = "Mark an order as unpacked",
-            description = "Clears `packedAt` and unlocks the address.")
+            description = "Clears `packedAt` and `sentToCellarAt`, and unlocks the address.")
     @RolesAllowed("CELLAR")
     @NoStaffDecision
     @ProblemCodes({"403 OWN_ORDER", "404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})

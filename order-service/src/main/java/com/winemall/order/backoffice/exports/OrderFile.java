@@ -1,5 +1,6 @@
 package com.winemall.order.backoffice.exports;
 
+import java.util.function.UnaryOperator;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderListRepository;
@@ -16,7 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The orders that a file is to have. They are read in batches, so that no database connection
 /// waits for a slow download.
-record OrderFile(OrderListRepository orders, Search search, @Nullable OrderId after) {
+///
+/// @param beforeWriting the step that turns a batch into the orders to write
+record OrderFile(OrderListRepository orders, Search search, @Nullable OrderId after, UnaryOperator<List<Order>> beforeWriting) {
 
     static final int BATCH = 1_000;
 
@@ -47,6 +50,7 @@ record OrderFile(OrderListRepository orders, Search search, @Nullable OrderId af
                                                 ? List.of()
                                                 : orders.page(
                                                         search, batch.getLast().id(), 0, BATCH))
+                        .map(beforeWriting)
                         .iterator();
     }
 

@@ -1,5 +1,8 @@
 package com.winemall.order.backoffice.exports;
 
+import com.winemall.tokens.Role;
+import java.util.function.UnaryOperator;
+import com.winemall.order.orders.web.CellarHandoff;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.backoffice.workbooks.WorkbookService;
 import com.winemall.order.orders.OrderListRepository;
@@ -43,16 +46,18 @@ class StaffOrderController {
     private final OrderRepository orders;
     private final WorkbookService workbooks;
     private final CurrentSettings settings;
+    private final CellarHandoff cellar;
 
     StaffOrderController(
             OrderListRepository list,
             OrderRepository orders,
             WorkbookService workbooks,
-            CurrentSettings settings) {
+            CurrentSettings settings, CellarHandoff cellar) {
         this.list = list;
         this.orders = orders;
         this.workbooks = workbooks;
         this.settings = settings;
+        this.cellar = cellar;
     }
 
     /// OpenAPI allows only one operation per HTTP method and path, so this method shares its
@@ -74,7 +79,8 @@ class StaffOrderController {
 
                     To export all matching orders, combine `scope=all` with `Accept: text/csv`, or
                     with the `.xlsx` media type for a workbook of orders and line items. Exports
-                    reject `newestFirst` and unknown parameters.
+                    reject `newestFirst` and unknown parameters. An export by `CELLAR`, or with
+                    `status=PREPARING`, sets `sentToCellarAt` on the paid deliveries in it.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
@@ -85,6 +91,7 @@ class StaffOrderController {
                     "For staff: all customers' orders. `q`, `refunded`, `from`, `until`, `newestFirst` and files need it.",
             schema = @Schema(type = "string", allowableValues = "all"))
     PageOf<OrderView> all(
+            Caller caller,
             @Valid Filter filter,
             @RequestParam(defaultValue = "false") boolean newestFirst,
             @Valid Paging paging) {
@@ -93,7 +100,7 @@ class StaffOrderController {
                 newestFirst
                         ? list.newestFirst(search, after(paging), paging.offset(), paging.size())
                         : list.page(search, after(paging), paging.offset(), paging.size());
-        return PageOf.of(page, paging, () -> list.count(search, paging.countLimit()))
+        return PageOf.of(cellar.sendIfIntegration(caller, page), paging, () -> list.count(search, paging.countLimit()))
                 .map(OrderView::forStaff);
     }
 
@@ -101,8 +108,8 @@ class StaffOrderController {
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @GetMapping(produces = "text/csv")
     ResponseEntity<StreamingResponseBody> csv(
-            HttpServletRequest request, @Valid Filter filter, @Valid Paging paging) {
-        return CsvWriter.download("orders.csv", file(request, filter, paging)::writeCsv);
+            Caller caller, HttpServletRequest request, @Valid Filter filter, @Valid Paging paging) {
+        return CsvWriter.download("orders.csv", file(caller, request, filter, paging)::writeCsv);
     }
 
     /// People read this file, so it is in the language of `Accept-Language`.
@@ -111,7 +118,7 @@ class StaffOrderController {
     ResponseEntity<StreamingResponseBody> xlsx(
             Caller caller, HttpServletRequest request, @Valid Filter filter, @Valid Paging paging) {
 
-        var selection = file(request, filter, paging);
+        var selection = file(caller, request, filter, paging);
         return workbooks.download(
                 "orders.xlsx",
                 caller,
@@ -119,7 +126,7 @@ class StaffOrderController {
                 file -> new OrderSheets(selection, orders, file).write());
     }
 
-    private OrderFile file(HttpServletRequest request, Filter filter, Paging paging) {
+    private OrderFile file(Caller caller, HttpServletRequest request, Filter filter, Paging paging) {
         KnownParameters.require(
                 request,
                 "scope",
@@ -131,7 +138,13 @@ class StaffOrderController {
                 "after",
                 "page",
                 "size");
-        return new OrderFile(list, search(filter), after(paging));
+        // Any file of a person who packs, and any file of the orders to pack, is a packing list.
+        boolean isPackingList = caller.has(Role.CELLAR) || filter.status() == OrderStatus.PREPARING;
+        return new OrderFile(
+                list,
+                search(filter),
+                after(paging),
+                isPackingList ? cellar::send : UnaryOperator.identity());
     }
 
     private Search search(Filter filter) {

@@ -1,5 +1,6 @@
 package com.winemall.order.orders.changes;
 
+import com.winemall.order.orders.web.CellarHandoff;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChildRepository;
 import com.winemall.order.orders.OrderRepository;
@@ -45,6 +46,7 @@ class ChangedOrderController {
     private final RefundRepository refunds;
     private final OrderChildRepository<Adjustment> adjustments;
     private final DataLossService dataLosses;
+    private final CellarHandoff cellar;
 
     ChangedOrderController(
             ChangeNumberRepository numbers,
@@ -52,13 +54,14 @@ class ChangedOrderController {
             PaymentRepository payments,
             RefundRepository refunds,
             OrderChildRepository<Adjustment> adjustments,
-            DataLossService dataLosses) {
+            DataLossService dataLosses, CellarHandoff cellar) {
         this.numbers = numbers;
         this.orders = orders;
         this.payments = payments;
         this.refunds = refunds;
         this.adjustments = adjustments;
         this.dataLosses = dataLosses;
+        this.cellar = cellar;
     }
 
     /// @param cursor the cursor from the previous response; omit or leave empty to start with all
@@ -126,7 +129,7 @@ class ChangedOrderController {
                 adjustments.of(ids).stream()
                         .collect(Collectors.toMap(it -> it.id().value(), it -> it));
         Function<Refund, RefundView> view = it -> RefundView.of(it, adjusted.get(it.id()), reader);
-        return orders.findAll(ids).stream()
+        return cellar.sendIfIntegration(reader, orders.findAll(ids)).stream()
                 .sorted(Comparator.comparingInt(order -> changed.indexOf(order.id())))
                 .map(order ->
                         new ChangedOrder(

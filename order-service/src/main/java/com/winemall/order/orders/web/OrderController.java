@@ -1,5 +1,6 @@
 package com.winemall.order.orders.web;
 
+import java.util.List;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.OrderRepository;
@@ -46,16 +47,18 @@ class OrderController {
     private final ShopOpenGate shopOpenGate;
     private final OrderRepository orders;
     private final OrderWatcherRegistry watchers;
+    private final CellarHandoff cellar;
 
     OrderController(
             NewOrderService newOrders,
             ShopOpenGate shopOpenGate,
             OrderRepository orders,
-            OrderWatcherRegistry watchers) {
+            OrderWatcherRegistry watchers, CellarHandoff cellar) {
         this.newOrders = newOrders;
         this.shopOpenGate = shopOpenGate;
         this.orders = orders;
         this.watchers = watchers;
+        this.cellar = cellar;
     }
 
     /// @param prefer the time to wait for the order's outcome, in seconds, such as `wait=5`; at
@@ -202,6 +205,7 @@ class OrderController {
     @ProblemCodes("404 ORDER_NOT_FOUND")
     @GetMapping("/{id}")
     OrderView find(Caller caller, @PathVariable UUID id) {
-        return OrderView.of(OrderAccess.asCustomerOrStaff(orders, caller, id), caller);
+        var order = OrderAccess.asCustomerOrStaff(orders, caller, id);
+        return OrderView.of(cellar.sendIfIntegration(caller, List.of(order)).getFirst(), caller);
     }
 }

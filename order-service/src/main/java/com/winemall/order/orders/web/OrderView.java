@@ -71,6 +71,9 @@ import org.jspecify.annotations.Nullable;
 ///   reconciliation or the audit. `SHORT`: its stock was sold at the point of sale. `UNPAID`: its
 ///   payment entry was voided. `WITHDRAWAL`: its customer withdrew before it left the shop
 /// @param addressChangedAt when the address or delivery instructions last changed after payment
+/// @param sentToCellarAt when the order was packed or, before that, was put on a packing slip,
+///   exported or read with a `CELLAR` API key. From then on, the customer can neither cancel it nor
+///   change its address, but can withdraw
 /// @param packedAt when the order was packed, which locks its address
 /// @param boxId the ID of the first order in the box, if orders ship together
 /// @param contentsChangedAt when items were removed from the paid order, which must then be
@@ -115,6 +118,7 @@ public record OrderView(
         @Nullable String placedBy,
         @Nullable FulfilmentHold hold,
         @Nullable Instant addressChangedAt,
+        @Nullable Instant sentToCellarAt,
         @Nullable Instant packedAt,
         @Nullable OrderId boxId,
         @Nullable Instant contentsChangedAt,
@@ -179,6 +183,7 @@ public record OrderView(
                 placedBy == null ? null : placedBy.name(),
                 forStaff || order.hold() != FulfilmentHold.BLOCKED_MAILBOX ? order.hold() : null,
                 order.handover().addressChangedAt(),
+                order.handover().inCellarSince(),
                 order.handover().packedAt(),
                 order.handover().boxId(),
                 order.status().isInShop() ? order.handover().contentsChangedAt() : null,

@@ -58,6 +58,26 @@ public final class Handover {
         revision.edit().fulfilment = requested;
     }
 
+    /// Returns whether this is a paid delivery that the cellar could pack, and has not got yet.
+    public boolean awaitsCellar() {
+        return state.status == OrderStatus.PREPARING
+                && state.sentToCellarAt == null
+                && order.hold() == null
+                && state.fulfilment != null
+                && state.fulfilment.type() == Fulfilment.Type.DELIVERY;
+    }
+
+    @Internal
+    public void setSentToCellar(boolean isSent) {
+        revision.edit().sentToCellarAt = isSent ? revision.now() : null;
+    }
+
+    /// Returns since when the customer can only withdraw from the order, or null if they can still
+    /// cancel it and change its address.
+    public @Nullable Instant inCellarSince() {
+        return state.sentToCellarAt == null ? state.packedAt : state.sentToCellarAt;
+    }
+
     @Internal
     public void setPacked(boolean isPacked) {
         revision.edit().packedAt = isPacked ? revision.now() : null;
@@ -246,6 +266,10 @@ public final class Handover {
 
     public @Nullable Instant addressChangedAt() {
         return state.addressChangedAt;
+    }
+
+    public @Nullable Instant sentToCellarAt() {
+        return state.sentToCellarAt;
     }
 
     public @Nullable Instant packedAt() {

@@ -111,6 +111,7 @@ public final class OfflinePaymentState {
         next.isReopened = true;
         next.paymentHold =
                 state.paymentHold == FulfilmentHold.TEST_PAYMENT ? null : state.paymentHold;
+        next.sentToCellarAt = null;
         next.packedAt = null;
         next.addressChangedAt = null;
         order.move(OrderTransition.UNDO_OFFLINE_PAYMENT, state.paymentDueAt);

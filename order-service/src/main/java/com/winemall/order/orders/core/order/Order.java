@@ -396,11 +396,11 @@ public final class Order {
         return state.refunded || (state.status.isDispatched() && units() == 0);
     }
 
-    /// Returns whether only staff can cancel the order. A customer cannot cancel a packed order,
-    /// because staff have to unpack the parcel.
+    /// Returns whether only staff can cancel the order. A customer cannot cancel one that has
+    /// gone to the cellar, because its parcel may be leaving.
     public boolean needsStaffFor(Cancellation cancellation) {
         return state.status == OrderStatus.PREPARING
-                && state.packedAt != null
+                && handover().inCellarSince() != null
                 && cancellation.reason() == CancelReason.CUSTOMER_REQUEST;
     }
 

@@ -168,6 +168,11 @@ public final class OrderBuilder {
         return this;
     }
 
+    public OrderBuilder sentToCellarAt(@Nullable Instant sentToCellarAt) {
+        state().sentToCellarAt = sentToCellarAt;
+        return this;
+    }
+
     public OrderBuilder packedAt(@Nullable Instant packedAt) {
         state().packedAt = packedAt;
         return this;

@@ -104,6 +104,9 @@ final class OrderState {
     /// This is null if the order still has the address with which it was paid.
     @Nullable Instant addressChangedAt;
 
+    /// From this time on, a parcel may be made up and leave before the shop records it.
+    @Nullable Instant sentToCellarAt;
+
     /// From this time on, the address is final.
     @Nullable Instant packedAt;
 

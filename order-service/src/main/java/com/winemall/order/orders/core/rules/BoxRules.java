@@ -29,7 +29,7 @@ public record BoxRules(Order order, OrderBatch batch) {
     static final String HAS_ADDED_ORDERS =
             "Other orders travel with this one. Cancel those first, or ask the shop";
 
-    /// Adds this unpaid order to a paid one that is not packed yet. It gets that order's address,
+    /// Adds this unpaid order to a paid one that has not gone to the cellar. It gets that order's address,
     /// and pays only what it adds to the cost of the delivery.
     ///
     /// @param first another order of the same batch
@@ -81,7 +81,7 @@ public record BoxRules(Order order, OrderBatch batch) {
     private boolean isOpen(Order first) {
         return first.customerId().equals(order.customerId())
                 && first.status() == OrderStatus.PREPARING
-                && first.handover().packedAt() == null
+                && first.handover().inCellarSince() == null
                 && (first.hold() == null || first.hold() == FulfilmentHold.BLOCKED_MAILBOX)
                 && first.replaces() == null
                 && !first.handover().isAddedToBox()
@@ -111,7 +111,7 @@ public record BoxRules(Order order, OrderBatch batch) {
                         .filter(it -> it.status() == OrderStatus.PREPARING || it.awaitsPayment())
                         .filter(it -> !requested.equals(it.fulfilment()))
                         .toList();
-        if (others.stream().anyMatch(it -> it.handover().packedAt() != null)) {
+        if (others.stream().anyMatch(it -> rulesOf(it).isAddressFinal(byStaff))) {
             return new Outcome.Packed();
         }
         if (!byStaff
@@ -133,6 +133,12 @@ public record BoxRules(Order order, OrderBatch batch) {
         return outcome;
     }
 
+    /// Records that the cellar gets the paid orders of the box to pack. Idempotent.
+    public void sendToCellar() {
+        new ShippingRules(order, batch).sendToCellar();
+        companions().forEach(it -> new ShippingRules(it, batch).sendToCellar());
+    }
+
     /// Packs the paid orders of the box. One that is on hold stays out, and is sent later.
     public Outcome pack() {
         var others = companions();
@@ -140,7 +146,7 @@ public record BoxRules(Order order, OrderBatch batch) {
     }
 
     public Outcome unpack() {
-        return forAll(companions(), ShippingRules::unpack);
+        return forAll(companions(), ShippingRules::takeBackFromCellar);
     }
 
     /// An order that shares its box is shipped only when all of the box is marked as packed,

@@ -98,7 +98,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
                 && !(byStaff && changesTaxOfPaidOrder(requested))) {
             return new Outcome.Done(order);
         }
-        if (order.handover().packedAt() != null) {
+        if (isAddressFinal(byStaff)) {
             return new Outcome.Packed();
         }
         if (!byStaff && changesTaxOfPaidOrder(requested)) {
@@ -116,6 +116,12 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
             batch.publish(OrderEvents.addressChanged(order, byStaff, batch.settings));
         }
         return new Outcome.Done(order);
+    }
+
+    /// Staff can correct the address of an order in the cellar, which then has to be packed before
+    /// it ships.
+    boolean isAddressFinal(boolean byStaff) {
+        return (byStaff ? order.handover().packedAt() : order.handover().inCellarSince()) != null;
     }
 
     /// Lets staff switch a paid order to pick-up, to another store or to delivery. A delivery that
@@ -138,6 +144,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         order.handover().changeAddress(requested, new VatRules(order, batch).rebookTo(requested));
         batch.publish(OrderEvents.addressChanged(order, true, batch.settings));
         if (requested.type() == Fulfilment.Type.PICKUP) {
+            order.handover().setSentToCellar(false);
             new BillingRules(order, batch).refundDelivery();
         } else {
             refundIfCheaper(former, requested);

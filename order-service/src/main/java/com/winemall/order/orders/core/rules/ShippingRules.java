@@ -47,6 +47,21 @@ public record ShippingRules(Order order, OrderBatch batch) {
         return new Outcome.Done(order);
     }
 
+    void sendToCellar() {
+        if (order.handover().awaitsCellar()) {
+            order.handover().setSentToCellar(true);
+        }
+    }
+
+    /// Unpacks the order, and gives its customer the say again.
+    Outcome takeBackFromCellar() {
+        var outcome = unpack();
+        if (outcome instanceof Outcome.Done && order.handover().sentToCellarAt() != null) {
+            order.handover().setSentToCellar(false);
+        }
+        return outcome;
+    }
+
     public Outcome unpack() {
         if (order.status() != OrderStatus.PREPARING) {
             return new Outcome.WrongStatus(order);

@@ -1,0 +1,128 @@
+package com.winemall.order.fulfilment;
+
+import com.winemall.order.TestResponse;
+import static com.winemall.order.Shop.ALMAVIVA;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.Client;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
+import com.winemall.spreadsheets.XlsxWriter;
+import com.winemall.test.TestTokens;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+@OrderServiceTest
+class CellarIT {
+
+    private static final String ADDRESS =
+            """
+            {"recipient":"Kim","phone":"010-1234-5678","postalCode":"04524","line1":"%s","country":"KR"}
+            """;
+
+    @AutoClose private final Shop shop;
+    private final Client cellar;
+    private final Client warehouse;
+    private String cursor = "";
+
+    CellarIT(@LocalServerPort int port) {
+        this.shop = new Shop(port);
+        this.cellar = shop.newStaff("CELLAR");
+        this.warehouse = Client.newPerson(port, id -> TestTokens.apiKey(id, "CELLAR"));
+    }
+
+    enum Route {
+        PACKING_LIST,
+        CSV,
+        SLIP,
+        API_ORDER,
+        API_LIST,
+        API_FEED
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void an_order_that_has_gone_to_the_cellar_can_only_be_withdrawn(Route route) {
+        var order = paidDelivery();
+
+        send(order, route);
+
+        assertThat(shop.get(order).has("sentToCellarAt")).isTrue();
+        assertThat(shop.get(order).has("packedAt")).isFalse();
+        shop.customer.post(order, "cancellation", "{}").expect(409);
+        shop.customer
+                .put("/api/orders/" + order + "/address", ADDRESS.formatted("2 Sejong-daero"))
+                .assertProblem(409, "ORDER_PACKED");
+        shop.customer
+                .post(order, "withdrawals", "{\"productId\":\"%s\",\"quantity\":1}".formatted(ALMAVIVA))
+                .expect(201);
+        cellar.post(order, "shipment", Shop.PARCEL).assertProblem(409, "ORDER_ON_HOLD");
+    }
+
+    @Test
+    void the_console_and_the_accounts_leave_an_order_to_its_customer() {
+        var order = paidDelivery();
+
+        cellar.get(order).expect(200);
+        cellar.get(search(order)).expect(200);
+        shop.newStaff("ACCOUNTING").with("Accept", "text/csv").get(search(order)).expect(200);
+        warehouse.withToken(TestTokens.apiKey(warehouse.id(), "ACCOUNTING")).get(order).expect(200);
+
+        shop.customer.post(order, "cancellation", "{}").expect(202);
+    }
+
+    @Test
+    void staff_can_take_an_order_back_from_the_cellar() {
+        var order = paidDelivery();
+        send(order, Route.SLIP);
+
+        cellar.delete("/api/orders/" + order + "/packing").expect(200);
+
+        shop.customer.post(order, "cancellation", "{}").expect(202);
+    }
+
+    private void send(OrderId order, Route route) {
+        switch (route) {
+            case PACKING_LIST ->
+                    shop.newStaff("SUPPORT")
+                            .with("Accept", XlsxWriter.TYPE)
+                            .get(search(order) + "&status=PREPARING")
+                            .expect(200);
+            case CSV -> cellar.with("Accept", "text/csv").get(search(order)).expect(200);
+            case SLIP -> cellar.post(order, "packing-slip").expect(200);
+            case API_ORDER -> warehouse.get(order).expect(200);
+            case API_LIST -> warehouse.get(search(order)).expect(200);
+            case API_FEED -> await().until(() -> isInFeed(order));
+        }
+    }
+
+    private boolean isInFeed(OrderId order) {
+        TestResponse page;
+        do {
+            page = warehouse.get("/api/orders/changes?cursor=" + cursor).expect(200);
+            cursor = page.text("cursor");
+            for (var change : page.at("changes")) {
+                if (change.at("/order/id").asString().equals(order.toString())) {
+                    return change.at("/order/status").asString().equals("PREPARING");
+                }
+            }
+        } while (page.at("hasMore").asBoolean());
+        return false;
+    }
+
+    private static String search(OrderId order) {
+        return "/api/orders?scope=all&q=" + order;
+    }
+
+    private OrderId paidDelivery() {
+        var delivery =
+                ",\"fulfilment\":{\"type\":\"DELIVERY\",\"address\":%s}"
+                        .formatted(ADDRESS.formatted("1 Sejong-daero"));
+        return shop.pay(shop.accept(shop.order(delivery).expect(202).orderId()));
+    }
+}
