@@ -60,7 +60,7 @@ class BoxController {
                     customer cannot cancel the original order while an added order is paid.
 
                     - `BOX_CLOSED`: the paid order is not awaiting shipment, was not priced for its
-                      current zone, or is packed, on hold or itself an added order.
+                      current zone, has `sentToCellarAt`, or is on hold or itself an added order.
                     - `COUNTRY_NOT_SERVED`: the shop no longer delivers to the address.
                     - `FULFILMENT_NOT_POSSIBLE`: the remaining total would be too small to charge.
                     """)

@@ -132,7 +132,8 @@ class FulfilmentController {
                     The order's customer or staff can update the address while the order is
                     `BACKORDERED`, `NOTPAYED` or `PREPARING`, until it is packed. The price never
                     rises. For a paid order, the customer is notified by email, and a move to a cheaper
-                    zone refunds the difference.
+                    zone refunds the difference. The customer gets `ORDER_PACKED` once the order has
+                    `sentToCellarAt`.
 
                     - `FULFILMENT_NOT_POSSIBLE`: the order is for pick-up.
                     - `FULFILMENT_MISSING`: the customer has not chosen a fulfilment method. Staff

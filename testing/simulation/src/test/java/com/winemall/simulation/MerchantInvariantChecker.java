@@ -1,5 +1,6 @@
 package com.winemall.simulation;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.time.Instant;
 import com.winemall.contracts.CancelReason;
@@ -354,13 +355,15 @@ final class MerchantInvariantChecker {
         }
     }
 
-    /// Returns the time until each running deadline to pay or to collect.
+    /// Returns the time until each running deadline to pay or to collect, without closed time that
+    /// was added in advance.
     Map<OrderNotes, Duration> timeLeftToAct() {
         Map<OrderNotes, Duration> left = new LinkedHashMap<>();
         for (var notes : shop.notes()) {
             var deadline = deadlineOf(order(notes));
             if (deadline != null && deadline.isAfter(shop.now())) {
-                left.put(notes, Duration.between(shop.now(), deadline));
+                var from = Collections.max(List.of(shop.now(), order(notes).deadlineCountsFrom()));
+                left.put(notes, Duration.between(from, deadline));
             }
         }
         return left;

@@ -66,7 +66,8 @@ record MistakenTwins(OrderNotes original, Place place, Ending ending) {
                                             new Order.Cancellation(
                                                     CancelReason.CUSTOMER_REQUEST, null)));
             case LAPSE -> {
-                shop.advanceTo(shop.now().plus(MoneyActions.TIME_TO_PAY).plus(Duration.ofDays(1)));
+                // A transfer also has a weekend and a day for staff.
+                shop.advanceTo(shop.now().plus(MoneyActions.TIME_TO_PAY).plus(Duration.ofDays(5)));
                 shop.runJobs();
             }
         }

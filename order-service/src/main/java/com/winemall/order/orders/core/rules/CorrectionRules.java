@@ -86,9 +86,9 @@ record CorrectionRules(Order order, OrderBatch batch) {
         var extensions = new ExtensionRules(order, batch);
         var promised = Collections.max(List.of(extensions.latestDeadline(), ledger.keptUntil()));
 
-        var remaining =
-                Collections.max(List.of(Duration.between(paidAt, promised), TIME_TO_PAY_MIN));
-        var deadline = new OfflinePaymentRules(order, batch).startTimeToPay(ledger.method(), remaining);
+        var least = new DeadlineRules(order, batch).windowFor(ledger.method(), TIME_TO_PAY_MIN);
+        var remaining = Collections.max(List.of(Duration.between(paidAt, promised), least));
+        var deadline = new OfflinePaymentRules(order, batch).startTimeToPay(remaining);
         order.offline()
                 .setOfflinePayment(
                         ledger.withUsed(0)

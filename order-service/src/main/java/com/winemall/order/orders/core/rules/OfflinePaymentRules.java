@@ -65,7 +65,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
                                     ? new OfflinePayment(
                                             choice.method(),
                                             1,
-                                            startTimeToPay(choice.method(), choice.within()),
+                                            startTimeToPay(new DeadlineRules(order, batch).windowFor(choice.method(), choice.within())),
                                             null,
                                             0,
                                             List.of(),
@@ -116,13 +116,12 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     }
 
     /// Starts the payment window and returns its deadline.
-    Instant startTimeToPay(PaymentMethod method, Duration within) {
+    Instant startTimeToPay(Duration within) {
         var deadlines = new DeadlineRules(order, batch);
         // The present deadline may be the later one, and must not lose its closed days.
         deadlines.skipClosedDays();
-        var window = deadlines.windowFor(method, within);
         return deadlines
-                .startUntil(QuietHours.deadline(batch.now, window, batch.settings.law().zone()))
+                .startUntil(QuietHours.deadline(batch.now, within, batch.settings.law().zone()))
                 .truncatedTo(ChronoUnit.SECONDS);
     }
 

@@ -199,7 +199,7 @@ class DeadlineRulesTest {
     @CsvSource({
         "TRANSFER,  P2D,  2027-03-01T10:00:00Z, 2027-03-04T10:00:00Z",
         "TRANSFER,  P2D,  2027-03-05T10:00:00Z, 2027-03-10T10:00:00Z",
-        "TRANSFER,  P2D,  2027-03-06T15:00:00Z, 2027-03-11T09:00:00Z",
+        "TRANSFER,  P2D,  2027-03-06T15:00:00Z, 2027-03-11T00:00:00Z",
         "TRANSFER,  P2D,  2027-03-26T10:00:00Z, 2027-04-01T10:00:00Z",
         "TRANSFER,  PT3H, 2027-03-06T10:00:00Z, 2027-03-06T13:00:00Z",
         "AT_PICKUP, P2D,  2027-03-05T10:00:00Z, 2027-03-07T10:00:00Z"
@@ -209,9 +209,9 @@ class DeadlineRulesTest {
         var unpaid = anOrder().paymentRequested().at(chosenAt);
         unpaid.publicHolidays = (_, day) -> day.equals(LocalDate.of(2027, 3, 29));
 
-        Instant deadline = unpaid.change(it -> it.offlinePayment().startTimeToPay(method, within));
+        Duration window = unpaid.change(it -> it.deadlines().windowFor(method, within));
 
-        assertThat(deadline).isEqualTo(expected);
+        assertThat(chosenAt.plus(window)).isEqualTo(expected);
     }
 
     private static ClosedDays stop(Instant from, Instant until) {

@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core.rules;
 
+import java.time.Instant;
 import static com.winemall.contracts.PaymentMethod.AT_PICKUP;
 import static com.winemall.contracts.PaymentMethod.TRANSFER;
 import static com.winemall.order.orders.core.StoredOrder.CUSTOMER;
@@ -80,6 +81,9 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class OfflinePaymentRulesTest {
+
+    /// Chosen on a Sunday: three banking days, one for staff, and the night.
+    private static final Instant TRANSFER_DUE = Instant.parse("2026-03-06T09:00:00Z");
 
     private static final String CODE = "123456";
     private static final PromoCode COUPON = new PromoCode("WELCOME");
@@ -280,7 +284,7 @@ class OfflinePaymentRulesTest {
     void late_money_revives_no_order() {
         chosen(TRANSFER);
         receive(9_000);
-        stored.at(day(3));
+        stored.at(TRANSFER_DUE);
         receive(70_000);
 
         stored.due();
@@ -843,7 +847,7 @@ class OfflinePaymentRulesTest {
         extendHold().event(OrderEvent.PaymentExtended.class);
         stored.due();
         extendHold();
-        assertThat(stored.order.paymentDueAt()).isEqualTo(day(5));
+        assertThat(stored.order.paymentDueAt()).isEqualTo(TRANSFER_DUE.plus(Duration.ofDays(2)));
 
         stored.hasUndecidedTransfer = false;
         assertThat(stored.due().order.status()).isEqualTo(OrderStatus.TIMEOUT);
@@ -856,7 +860,7 @@ class OfflinePaymentRulesTest {
 
         stored.due();
         extendHold();
-        assertThat(stored.order.paymentDueAt()).isEqualTo(day(4));
+        assertThat(stored.order.paymentDueAt()).isEqualTo(TRANSFER_DUE.plus(Duration.ofDays(1)));
 
         assertThat(stored.due().order.status()).isEqualTo(OrderStatus.TIMEOUT);
     }
@@ -879,11 +883,11 @@ class OfflinePaymentRulesTest {
             a_card_that_is_declined_after_the_deadline_does_not_end_an_order_with_a_matched_transfer() {
         chosen(TRANSFER).paying().hasUndecidedTransfer = true;
 
-        stored.at(day(3)).afterResponse(new Declined("card_declined"));
+        stored.at(TRANSFER_DUE).afterResponse(new Declined("card_declined"));
 
         assertThat(extendHold().order)
                 .extracting(Order::status, Order::paymentDueAt)
-                .containsExactly(OrderStatus.NOTPAYED, day(4));
+                .containsExactly(OrderStatus.NOTPAYED, TRANSFER_DUE.plus(Duration.ofDays(1)));
     }
 
     @Test
@@ -945,7 +949,7 @@ class OfflinePaymentRulesTest {
                                 CUSTOMER,
                                 TRANSFER,
                                 59_250,
-                                day(3),
+                                TRANSFER_DUE,
                                 null,
                                 null,
                                 day(0),
