@@ -330,12 +330,12 @@ final class NaiveStock {
                         _ -> new Owner(null, line.productId(), line.quantity(), null, 0));
         switch (owner.state) {
             case NONE -> owner.state = last;
-            case HELD, BACKORDERED -> owner.state = State.RELEASED;
+            case HELD, BACKORDERED, EXPIRED -> owner.state = State.RELEASED;
             case COMMITTED -> {
                 owner.state = last;
                 onHand.merge(owner.wine, owner.quantity, Integer::sum);
             }
-            case EXPIRED, REJECTED, RELEASED, RETURNED -> {}
+            case REJECTED, RELEASED, RETURNED -> {}
         }
     }
 

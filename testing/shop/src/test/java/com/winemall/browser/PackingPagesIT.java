@@ -144,6 +144,21 @@ class PackingPagesIT extends ConsoleTest {
     }
 
     @Test
+    void an_order_whose_slip_is_open_can_no_longer_be_cancelled_by_its_customer() {
+        var order = paid(DELIVERY);
+        openAs("CELLAR", "/console/packing/slips");
+        assertThat(slip(order)).isVisible();
+
+        var line = openMerlotOf(order);
+
+        assertThat(page.getByText("We are packing your order")).isVisible();
+        assertThat(line.getByText("Withdraw from purchase")).isVisible();
+        assertThat(button("Cancel and get a refund")).hasCount(0);
+        assertThat(page.getByText("Change address")).hasCount(0);
+        saveScreenshot("order-in-cellar");
+    }
+
+    @Test
     void bottles_are_scanned_or_ticked_and_leave_in_two_parcels() {
         var sent = paid(DELIVERY);
         var collected = paid(PICKUP);
