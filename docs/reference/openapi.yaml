@@ -5326,7 +5326,7 @@ paths:
 
         Staff and API keys can set `scope=all` to search all customers' orders. These results include `customerId`, and are sorted oldest first unless `newestFirst=true`. `q` matches order numbers (the last eight characters of the ID) and tracking numbers regardless of separators, even within longer text.
 
-        To export all matching orders, combine `scope=all` with `Accept: text/csv`, or with the `.xlsx` media type for a workbook of orders and line items. Exports reject `newestFirst` and unknown parameters.
+        To export all matching orders, combine `scope=all` with `Accept: text/csv`, or with the `.xlsx` media type for a workbook of orders and line items. Exports reject `newestFirst` and unknown parameters. An export by `CELLAR`, or with `status=PREPARING`, sets `sentToCellarAt` on the paid deliveries in it.
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: orderList
@@ -5747,7 +5747,7 @@ paths:
   /api/orders/{id}/address:
     put:
       description: |-
-        The order's customer or staff can update the address while the order is `BACKORDERED`, `NOTPAYED` or `PREPARING`, until it is packed. The price never rises. For a paid order, the customer is notified by email, and a move to a cheaper zone refunds the difference.
+        The order's customer or staff can update the address while the order is `BACKORDERED`, `NOTPAYED` or `PREPARING`, until it is packed. The price never rises. For a paid order, the customer is notified by email, and a move to a cheaper zone refunds the difference. The customer gets `ORDER_PACKED` once the order has `sentToCellarAt`.
 
         - `FULFILMENT_NOT_POSSIBLE`: the order is for pick-up.
         - `FULFILMENT_MISSING`: the customer has not chosen a fulfilment method. Staff can add an address once the order is paid.
@@ -5884,7 +5884,7 @@ paths:
 
         Address changes, packing, shipment and delivery then apply to the whole box. The customer cannot cancel the original order while an added order is paid.
 
-        - `BOX_CLOSED`: the paid order is not awaiting shipment, was not priced for its current zone, or is packed, on hold or itself an added order.
+        - `BOX_CLOSED`: the paid order is not awaiting shipment, was not priced for its current zone, has `sentToCellarAt`, or is on hold or itself an added order.
         - `COUNTRY_NOT_SERVED`: the shop no longer delivers to the address.
         - `FULFILMENT_NOT_POSSIBLE`: the remaining total would be too small to charge.
 
@@ -5938,7 +5938,7 @@ paths:
 
         - The order has been shipped or collected, or has ended for another reason.
         - A payment is still in progress after 4 s.
-        - The caller is the customer and the order is packed.
+        - The caller is the customer and the order has `sentToCellarAt`.
         - The remaining items would cost too little to charge, or more than was paid.
         - The customer would keep fewer than `minimumBottles`.
 
@@ -6540,7 +6540,7 @@ paths:
   /api/orders/{id}/packing:
     delete:
       description: |-
-        Clears `packedAt` and unlocks the address.
+        Clears `packedAt` and `sentToCellarAt`, and unlocks the address.
 
         **Roles:** `CELLAR`, `ADMIN`.
 
@@ -6610,6 +6610,42 @@ paths:
       - 409 WRONG_STATUS
       x-roles:
       - CELLAR
+      - ADMIN
+  /api/orders/{id}/packing-slip:
+    post:
+      description: |-
+        Returns the order for its packing slip. For a paid delivery that is not on hold, sets `sentToCellarAt`, so that its customer can no longer cancel it. Idempotent.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`.
+      operationId: fulfilmentSendToCellar
+      parameters:
+      - description: The order ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Send an order to the cellar
+      tags:
+      - Fulfilment
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
       - ADMIN
   /api/orders/{id}/payment:
     get:
@@ -26392,7 +26428,8 @@ components:
           type: string
           format: duration
           description: "The method's payment window, as an ISO 8601 duration; absent\
-            \ if the order's deadline is unchanged."
+            \ if the order's deadline is unchanged. A transfer's deadline can be later,\
+            \ because it counts banking days."
       required:
       - method
     OrderPaymentMethods:
@@ -26635,6 +26672,12 @@ components:
             \ are part of `discount`; absent if there are none."
           items:
             $ref: "#/components/schemas/OrderSaving"
+        sentToCellarAt:
+          type: string
+          format: date-time
+          description: "When the order was packed or, before that, was put on a packing\
+            \ slip, exported or read with a `CELLAR` API key. From then on, the customer\
+            \ can neither cancel it nor change its address, but can withdraw."
         shipment:
           $ref: "#/components/schemas/ShipmentView"
           description: "The carrier and tracking details, once shipped."
@@ -28001,8 +28044,8 @@ components:
         transferWithin:
           type: string
           format: duration
-          description: "How long stock is reserved for a bank transfer, as an ISO\
-            \ 8601 duration."
+          description: "The time for a bank transfer, as an ISO 8601 duration. From\
+            \ one day on, it counts banking days, and one more is added."
       required:
       - atPickupWithin
       - offered
@@ -28042,8 +28085,8 @@ components:
         transferWithin:
           type: string
           format: duration
-          description: "How long stock is reserved for a bank transfer, as an ISO\
-            \ 8601 duration."
+          description: "The time for a bank transfer, as an ISO 8601 duration. From\
+            \ one day on, it counts banking days, and one more is added."
           x-maximum: PT336H
           x-minimum: PT1M
       required:

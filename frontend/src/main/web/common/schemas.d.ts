@@ -436,6 +436,9 @@ export interface paths {
         post: operations["fulfilmentPack"];
         delete: operations["fulfilmentUnpack"];
     };
+    "/api/orders/{id}/packing-slip": {
+        post: operations["fulfilmentSendToCellar"];
+    };
     "/api/orders/{id}/payment": {
         get: operations["paymentFind"];
         post: operations["paymentPay"];
@@ -3148,6 +3151,7 @@ export interface components {
             replaces?: string;
             saleId?: string;
             savings?: components["schemas"]["OrderSaving"][];
+            sentToCellarAt?: string;
             shipment?: components["schemas"]["ShipmentView"];
             status: "PENDING" | "BACKORDERED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
             subtotal: number;
@@ -7438,6 +7442,21 @@ export interface operations {
         };
     };
     fulfilmentUnpack: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    fulfilmentSendToCellar: {
         parameters: {
             path: {
                 id: string;

@@ -76,9 +76,7 @@ async function printSlips() {
 async function load(query: URLSearchParams): Promise<Slips> {
   const chosen = query.get("order");
   const search = { scope: "all", status: "PREPARING", q: query.get("q") ?? "" } as const;
-  const found = chosen
-    ? [{ id: chosen }]
-    : (await allOrders(search)).filter(isReadyToFulfil);
+  const found = chosen ? [{ id: chosen }] : (await allOrders(search)).filter(isReadyToFulfil);
   const orders: Order[] = [];
   const boxes = new Map<string, Box>();
   const printed = new Set<string>();

@@ -14,8 +14,21 @@ import { useDraft } from "../checkoutDraft";
 
 const text = delivery.box;
 
-const canTakeMore = ({ id, status, fulfilment, sentToCellarAt, hold, replaces, boxId = id }: Order) =>
-  status === "PREPARING" && fulfilment?.address && !sentToCellarAt && !hold && !replaces && boxId === id;
+const canTakeMore = ({
+  id,
+  status,
+  fulfilment,
+  sentToCellarAt,
+  hold,
+  replaces,
+  boxId = id,
+}: Order) =>
+  status === "PREPARING" &&
+  fulfilment?.address &&
+  !sentToCellarAt &&
+  !hold &&
+  !replaces &&
+  boxId === id;
 
 export const addToBox = ({ id }: Order, firstId: string) =>
   call("PUT", apiPath("/api/orders/{id}/box", { id }), { body: { orderId: firstId } });

@@ -104,7 +104,9 @@ export function OrderSummary({
       {order.status === "NOTPAYED" && order.fulfilment && !order.boxId && (
         <ChangeFulfilment order={order} reload={reload} />
       )}
-      {order.sentToCellarAt && order.status === "PREPARING" && <p class="soft">{order.packedAt ? delivery.packed : delivery.inCellar}</p>}
+      {order.sentToCellarAt && order.status === "PREPARING" && (
+        <p class="soft">{order.packedAt ? delivery.packed : delivery.inCellar}</p>
+      )}
       {shop.invoices !== undefined && !order.replaces && <Invoices order={order} />}
       {canBeReordered(order) && (
         <div class="row">

@@ -98,7 +98,12 @@ class TableOwnersTest {
                     "settings",
                     List.of("settings_change", "shop_picture"),
                     "shop",
-                    List.of("holiday_plan", "past_holiday", "shop_uptime", "past_stop", "audited_data_loss"));
+                    List.of(
+                            "holiday_plan",
+                            "past_holiday",
+                            "shop_uptime",
+                            "past_stop",
+                            "audited_data_loss"));
 
     private static final Pattern STRING =
             Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]|\\\\.)*+\"");

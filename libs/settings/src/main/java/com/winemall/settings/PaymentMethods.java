@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// @param offered the enabled payment methods
 /// @param onlineMethods the methods that online payment offers if the provider is Stripe
 /// @param atPickupWithin how long stock is reserved for payment at pick-up, as an ISO 8601 duration
-/// @param transferWithin the time for a bank transfer, as an ISO 8601 duration. From one day
-///   on, it counts banking days, and one more is added
+/// @param transferWithin the time for a bank transfer, as an ISO 8601 duration. From one day on, it
+///   counts banking days, and one more is added
 /// @param account the bank account for transfers; retained when transfers are disabled, because
 ///   earlier orders may still await payment
 public record PaymentMethods(

@@ -37,7 +37,8 @@ public class ShopCalendar {
 
     public ClosedDays closedDays() {
         List<Period> periods = new ArrayList<>();
-        holidays.startedHolidays().forEach(it -> periods.add(Period.holiday(it.from(), it.until())));
+        holidays.startedHolidays()
+                .forEach(it -> periods.add(Period.holiday(it.from(), it.until())));
         var stops = stopTracker.current();
         stops.past().forEach(it -> periods.add(Period.stop(it.stoppedAt(), it.resumedAt())));
         if (stops.ongoingSince() != null) {

@@ -56,10 +56,15 @@ class CellarIT {
         assertThat(shop.get(order).has("packedAt")).isFalse();
         shop.customer.post(order, "cancellation", "{}").expect(409);
         shop.customer
-                .put("/api/orders/" + order + "/address", "{\"address\":%s}".formatted(ADDRESS.formatted("2 Sejong-daero")))
+                .put(
+                        "/api/orders/" + order + "/address",
+                        "{\"address\":%s}".formatted(ADDRESS.formatted("2 Sejong-daero")))
                 .assertProblem(409, "ORDER_PACKED");
         shop.customer
-                .post(order, "withdrawals", "{\"productId\":\"%s\",\"quantity\":1}".formatted(ALMAVIVA))
+                .post(
+                        order,
+                        "withdrawals",
+                        "{\"productId\":\"%s\",\"quantity\":1}".formatted(ALMAVIVA))
                 .expect(201);
         cellar.post(order, "shipment", Shop.PARCEL).assertProblem(409, "ORDER_ON_HOLD");
     }

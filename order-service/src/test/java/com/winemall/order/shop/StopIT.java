@@ -87,8 +87,8 @@ class StopIT {
         var before = shop.get(order).time("paymentDueAt");
         var command =
                 (ExtendHold)
-                        commands.await(
-                                it -> it instanceof ExtendHold hold && hold.orderId().equals(order));
+                        commands.await(it ->
+                                it instanceof ExtendHold hold && hold.orderId().equals(order));
         replies.send(new HoldExtended(command.commandId(), order, command.until()));
         return await().until(() -> shop.get(order).time("paymentDueAt"), before::isBefore);
     }

@@ -49,7 +49,9 @@ final class CalendarActions {
         int hours = context.oneOf(List.of(2, 6, 30, 100));
         boolean isOutage = context.chance(50);
         context.log(
-                isOutage ? "The shop is down for %d hours." : "A data loss stops sales for %d hours.",
+                isOutage
+                        ? "The shop is down for %d hours."
+                        : "A data loss stops sales for %d hours.",
                 hours);
         var timeLeft = context.invariants().timeLeftToAct();
         shop.stop();

@@ -133,9 +133,7 @@ public class AdmissionService {
         }
         var entered = enter(poolId, arrivals);
         // Redis decides no arrival until a draw is stored, so all of them wait for its commit.
-        if (entered.hasDrawn()
-                || entered.entries().isEmpty()
-                        && entered.replies().stream().noneMatch(ScriptReply::isAlreadyUnpaid)) {
+        if (entered.hasDrawn() || !needsDatabase(entered)) {
             return store(poolId, arrivals, entered).stream()
                     .map(CompletableFuture::completedFuture)
                     .toList();
@@ -147,12 +145,19 @@ public class AdmissionService {
         return IntStream.range(0, arrivals.size())
                 .mapToObj(i -> {
                     var reply = entered.replies().get(i);
-                    return reply.hasEntry(1) || reply.text(0).equals(UNWRITTEN) || reply.isAlreadyUnpaid()
+                    return reply.hasEntry(1)
+                                    || reply.text(0).equals(UNWRITTEN)
+                                    || reply.isAlreadyUnpaid()
                             ? stored.thenApply(attempts -> attempts.get(i))
                             : CompletableFuture.completedFuture(
                                     attempt(reply, arrivals.get(i).person(), Map.of()));
                 })
                 .toList();
+    }
+
+    private static boolean needsDatabase(PoolScriptClient.Entered entered) {
+        return !entered.entries().isEmpty()
+                || entered.replies().stream().anyMatch(ScriptReply::isAlreadyUnpaid);
     }
 
     /// Rejects entries in bulk, with one Redis round trip, if the pool has nothing left, no

@@ -19,7 +19,11 @@ import org.jspecify.annotations.Nullable;
 /// waits for a slow download.
 ///
 /// @param beforeWriting the step that turns a batch into the orders to write
-record OrderFile(OrderListRepository orders, Search search, @Nullable OrderId after, UnaryOperator<List<Order>> beforeWriting) {
+record OrderFile(
+        OrderListRepository orders,
+        Search search,
+        @Nullable OrderId after,
+        UnaryOperator<List<Order>> beforeWriting) {
 
     static final int BATCH = 1_000;
 

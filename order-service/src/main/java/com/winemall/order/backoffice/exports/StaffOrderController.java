@@ -52,7 +52,8 @@ class StaffOrderController {
             OrderListRepository list,
             OrderRepository orders,
             WorkbookService workbooks,
-            CurrentSettings settings, CellarHandoff cellar) {
+            CurrentSettings settings,
+            CellarHandoff cellar) {
         this.list = list;
         this.orders = orders;
         this.workbooks = workbooks;
@@ -100,7 +101,10 @@ class StaffOrderController {
                 newestFirst
                         ? list.newestFirst(search, after(paging), paging.offset(), paging.size())
                         : list.page(search, after(paging), paging.offset(), paging.size());
-        return PageOf.of(cellar.sendIfIntegration(caller, page), paging, () -> list.count(search, paging.countLimit()))
+        return PageOf.of(
+                        cellar.sendIfIntegration(caller, page),
+                        paging,
+                        () -> list.count(search, paging.countLimit()))
                 .map(OrderView::forStaff);
     }
 
@@ -126,7 +130,8 @@ class StaffOrderController {
                 file -> new OrderSheets(selection, orders, file).write());
     }
 
-    private OrderFile file(Caller caller, HttpServletRequest request, Filter filter, Paging paging) {
+    private OrderFile file(
+            Caller caller, HttpServletRequest request, Filter filter, Paging paging) {
         KnownParameters.require(
                 request,
                 "scope",

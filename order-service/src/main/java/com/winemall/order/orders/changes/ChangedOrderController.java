@@ -54,7 +54,8 @@ class ChangedOrderController {
             PaymentRepository payments,
             RefundRepository refunds,
             OrderChildRepository<Adjustment> adjustments,
-            DataLossService dataLosses, CellarHandoff cellar) {
+            DataLossService dataLosses,
+            CellarHandoff cellar) {
         this.numbers = numbers;
         this.orders = orders;
         this.payments = payments;

@@ -315,7 +315,8 @@ class JdbcOrderRepository implements OrderRepository {
     }
 
     @Override
-    public Set<OrderId> withDeadlineCountingBefore(Instant closedUntil, Instant stoppedUntil, int max) {
+    public Set<OrderId> withDeadlineCountingBefore(
+            Instant closedUntil, Instant stoppedUntil, int max) {
         return jdbc.sql(
                         """
                         select id from customer_order

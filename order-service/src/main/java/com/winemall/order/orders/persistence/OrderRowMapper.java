@@ -186,7 +186,10 @@ final class OrderRowMapper {
                             column("erased_country", "text", it -> it.handover().erasedCountry()),
                             column("shipped_at", "timestamptz", it -> it.handover().shippedAt()),
                             column("box_id", "uuid", it -> it.handover().boxId()),
-                            column("sent_to_cellar_at", "timestamptz", it -> it.handover().sentToCellarAt()),
+                            column(
+                                    "sent_to_cellar_at",
+                                    "timestamptz",
+                                    it -> it.handover().sentToCellarAt()),
                             column("packed_at", "timestamptz", it -> it.handover().packedAt()),
                             column(
                                     "contents_changed_at",
@@ -299,7 +302,8 @@ final class OrderRowMapper {
                 .inDoubt(row.getBoolean("in_doubt"))
                 .addressChangedAt(instantOrNull(row, "address_changed_at"))
                 .boxId(convert(row.getObject("box_id", UUID.class), OrderId::new))
-                .sentToCellarAt(instantOrNull(row, "sent_to_cellar_at")).packedAt(instantOrNull(row, "packed_at"))
+                .sentToCellarAt(instantOrNull(row, "sent_to_cellar_at"))
+                .packedAt(instantOrNull(row, "packed_at"))
                 .refunded(row.getBoolean("refunded"))
                 .unitsKept(
                         convert(

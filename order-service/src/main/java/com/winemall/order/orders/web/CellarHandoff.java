@@ -39,7 +39,8 @@ public class CellarHandoff {
                 });
     }
 
-    /// Like [#send], if the reader is an API key that can ship orders. People read the live console.
+    /// Like [#send], if the reader is an API key that can ship orders. People read the live
+    /// console.
     public List<Order> sendIfIntegration(Caller reader, List<Order> read) {
         return reader.has(Role.CELLAR) && !reader.roles().contains(Role.CUSTOMER)
                 ? send(read)

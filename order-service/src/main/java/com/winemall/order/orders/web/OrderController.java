@@ -53,7 +53,8 @@ class OrderController {
             NewOrderService newOrders,
             ShopOpenGate shopOpenGate,
             OrderRepository orders,
-            OrderWatcherRegistry watchers, CellarHandoff cellar) {
+            OrderWatcherRegistry watchers,
+            CellarHandoff cellar) {
         this.newOrders = newOrders;
         this.shopOpenGate = shopOpenGate;
         this.orders = orders;

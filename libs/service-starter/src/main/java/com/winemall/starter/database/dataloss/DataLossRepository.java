@@ -31,7 +31,8 @@ class DataLossRepository {
     Optional<Duration> sinceLastHeartbeat() {
         return jdbc.sql(
                         "select written_at, now() from database_heartbeat order by written_at desc limit 1")
-                .query((row, _) -> Duration.between(instant(row, "written_at"), instant(row, "now")))
+                .query((row, _) ->
+                        Duration.between(instant(row, "written_at"), instant(row, "now")))
                 .optional();
     }
 

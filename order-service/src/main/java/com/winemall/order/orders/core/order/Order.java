@@ -396,8 +396,8 @@ public final class Order {
         return state.refunded || (state.status.isDispatched() && units() == 0);
     }
 
-    /// Returns whether only staff can cancel the order. A customer cannot cancel one that has
-    /// gone to the cellar, because its parcel may be leaving.
+    /// Returns whether only staff can cancel the order. A customer cannot cancel one that has gone
+    /// to the cellar, because its parcel may be leaving.
     public boolean needsStaffFor(Cancellation cancellation) {
         return state.status == OrderStatus.PREPARING
                 && handover().inCellarSince() != null

@@ -3,8 +3,8 @@ package com.winemall.order.orders.core.refunds;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 
-/// The public holidays of each country, which extend a [WithdrawalPeriod] and the time for a
-/// bank transfer.
+/// The public holidays of each country, which extend a [WithdrawalPeriod] and the time for a bank
+/// transfer.
 @FunctionalInterface
 public interface PublicHolidays {
 

@@ -38,7 +38,9 @@ public record WithdrawalPeriod(boolean hasBegun, @Nullable Instant end) {
         var address = fulfilment == null ? null : fulfilment.address();
         var destination = address == null ? law.country() : address.country();
         Predicate<LocalDate> isWorkingDay =
-                day -> holidays.isWorkingDay(law.country(), day) && holidays.isWorkingDay(destination, day);
+                day ->
+                        holidays.isWorkingDay(law.country(), day)
+                                && holidays.isWorkingDay(destination, day);
 
         var statutory = endOfWorkingDay(agreed.withdrawalEnd(receivedAt), law.zone(), isWorkingDay);
         return new WithdrawalPeriod(

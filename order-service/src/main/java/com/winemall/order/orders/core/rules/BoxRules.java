@@ -29,8 +29,8 @@ public record BoxRules(Order order, OrderBatch batch) {
     static final String HAS_ADDED_ORDERS =
             "Other orders travel with this one. Cancel those first, or ask the shop";
 
-    /// Adds this unpaid order to a paid one that has not gone to the cellar. It gets that order's address,
-    /// and pays only what it adds to the cost of the delivery.
+    /// Adds this unpaid order to a paid one that has not gone to the cellar. It gets that order's
+    /// address, and pays only what it adds to the cost of the delivery.
     ///
     /// @param first another order of the same batch
     public Outcome addTo(Order first) {

@@ -195,7 +195,9 @@ public record DeadlineRules(Order order, OrderBatch batch) {
         var law = batch.settings.law();
         var start = LocalDateTime.ofInstant(batch.now, law.zone());
         var end = start.plus(within).plus(DAY);
-        for (var day = start.toLocalDate(); day.atStartOfDay().isBefore(end); day = day.plusDays(1)) {
+        for (var day = start.toLocalDate();
+                day.atStartOfDay().isBefore(end);
+                day = day.plusDays(1)) {
             if (!batch.publicHolidays.isWorkingDay(law.country(), day)) {
                 var from = Collections.max(List.of(start, day.atStartOfDay()));
                 end = end.plus(Duration.between(from, day.plusDays(1).atStartOfDay()));

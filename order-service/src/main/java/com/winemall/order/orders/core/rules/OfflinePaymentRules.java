@@ -65,7 +65,11 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
                                     ? new OfflinePayment(
                                             choice.method(),
                                             1,
-                                            startTimeToPay(new DeadlineRules(order, batch).windowFor(choice.method(), choice.within())),
+                                            startTimeToPay(
+                                                    new DeadlineRules(order, batch)
+                                                            .windowFor(
+                                                                    choice.method(),
+                                                                    choice.within())),
                                             null,
                                             0,
                                             List.of(),

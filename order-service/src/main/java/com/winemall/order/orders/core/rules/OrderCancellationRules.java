@@ -12,7 +12,8 @@ import java.util.List;
 /// Cancels a whole order, and starts its compensation.
 record OrderCancellationRules(Order order, OrderBatch batch) {
 
-    static final String PACKED = "The order is being packed. Withdraw from it, or ask the shop to cancel it";
+    static final String PACKED =
+            "The order is being packed. Withdraw from it, or ask the shop to cancel it";
 
     /// Cancels an unshipped order. If the saga is still processing it, this requests the
     /// cancellation asynchronously. Idempotent.

@@ -36,7 +36,10 @@ record TimeoutRules(Order order, OrderBatch batch) {
                     // The order ends then, unless product-service has extended its hold.
                     order.setDueAt(batch.resendAt());
                 } else if (!new GraceRules(order, batch).defersExpiry()) {
-                    end(deadlines().lacksExtensionAfterStop() ? CancelReason.OVERDUE : CancelReason.PAYMENT_TIMEOUT);
+                    end(
+                            deadlines().lacksExtensionAfterStop()
+                                    ? CancelReason.OVERDUE
+                                    : CancelReason.PAYMENT_TIMEOUT);
                 }
             }
             case READY -> {

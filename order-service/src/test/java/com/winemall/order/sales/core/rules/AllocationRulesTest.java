@@ -489,7 +489,9 @@ class AllocationRulesTest {
         var closed = NOON.plusSeconds(600);
         stored.closedDays =
                 new ClosedDays(
-                        List.of(ClosedDays.Period.holiday(closed, closed.plus(Duration.ofDays(5)))));
+                        List.of(
+                                ClosedDays.Period.holiday(
+                                        closed, closed.plus(Duration.ofDays(5)))));
 
         stored.at(closed).then(LockedSale::skipClosedDays).then(LockedSale::skipClosedDays);
 
