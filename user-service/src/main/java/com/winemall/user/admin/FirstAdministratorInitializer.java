@@ -22,7 +22,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
-/// Registers the first administrator at start, unless the address has an account.
+/// Registers the first administrator at start, unless the shop has an administrator or the
+/// address has an account. The configured password must not revive one who has left.
 @Component
 class FirstAdministratorInitializer implements ApplicationRunner {
 
@@ -76,7 +77,7 @@ class FirstAdministratorInitializer implements ApplicationRunner {
 
     @Override
     public void run(ApplicationArguments arguments) {
-        if (account != null) {
+        if (account != null && !users.existsByRole(Role.ADMIN)) {
             register(account);
         }
     }

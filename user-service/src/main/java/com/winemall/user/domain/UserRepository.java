@@ -63,6 +63,8 @@ public interface UserRepository extends Repository<User, UUID> {
 
     List<User> findByRole(Role role);
 
+    boolean existsByRole(Role role);
+
     boolean existsByRoleAndId(Role role, UUID id);
 
     boolean existsByRoleAndIdNot(Role role, UUID id);

@@ -2,6 +2,9 @@ package com.winemall.user.admin;
 
 import static com.winemall.user.Api.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.Mockito.doReturn;
+import static org.mockito.Mockito.mock;
 
 import com.winemall.starter.secret.Secret;
 import com.winemall.tokens.Role;
@@ -74,11 +77,25 @@ class FirstAdministratorInitializerIT {
                 .hasValueSatisfying(same -> assertThat(same.role()).isEqualTo(Role.CUSTOMER));
     }
 
+    @Test
+    void an_address_without_an_account_gets_none_once_the_shop_has_an_administrator() {
+        start("departed@example.test", "the password in the configuration", users);
+
+        assertThat(users.findByEmailKey("departed@example.test")).isEmpty();
+    }
+
+    /// Starts as in a new shop. The other tests need their administrator, so it is only hidden.
     private void start(String email, String password) {
+        var ofNewShop = mock(UserRepository.class, delegatesTo(users));
+        doReturn(false).when(ofNewShop).existsByRole(Role.ADMIN);
+        start(email, password, ofNewShop);
+    }
+
+    private void start(String email, String password, UserRepository accounts) {
         new FirstAdministratorInitializer(
                         new AdminSettings(email, new Secret(password)),
                         environment,
-                        users,
+                        accounts,
                         registerUsers,
                         passwords)
                 .run(new DefaultApplicationArguments());
