@@ -1,4 +1,4 @@
-package com.winemall.order.sales;
+package com.winemall.order.sales.persistence;
 
 import com.winemall.starter.clients.api.StoredAmount;
 import com.winemall.starter.database.jdbc.RecordMapper;
