@@ -369,7 +369,7 @@ class DiscountsIT {
 
     @Test
     void the_lookup_of_amounts_has_the_prices_of_cases_drafts_and_cuts() {
-        send(POST, CASES, admin, trio(Map.of("price", 4_321)), 201);
+        send(POST, CASES, admin, trio(Map.of("price", 3_321)), 201);
         wines.add(Map.of("price", 19_001, "status", "DRAFT"));
         var reduced = wines.add(Map.of("price", 19_002));
         TestClock.RUNNING.advance(Duration.ofDays(2));
@@ -387,7 +387,7 @@ class DiscountsIT {
         assertThat(amounts)
                 .extracting(it -> it.kind() + " " + it.amount())
                 .contains(
-                        "CASE_PRICE 4321",
+                        "CASE_PRICE 3321",
                         "WINE_PRICE 19001",
                         "FORMER_PRICE 19002",
                         "WINE_PRICE 15003");

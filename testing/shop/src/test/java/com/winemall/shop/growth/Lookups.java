@@ -209,6 +209,7 @@ final class Lookups {
         add(shop.now().plus(Duration.ofHours(9)).toString(), "sendAt");
         add(shop.merchant().read("/api/orders/changes").get("cursor").asString(), "cursor");
         add("en", "language");
+        add("EUR", "currency");
         add("2020", "vintage");
         add("price", "sort");
         add(
