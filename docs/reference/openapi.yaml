@@ -24413,7 +24413,6 @@ components:
           format: email
           description: The business's contact email address.
           maxLength: 254
-          minLength: 0
         mailOrderNumber:
           type: string
           description: The Korean mail-order registration number.
@@ -24839,8 +24838,6 @@ components:
           format: email
           description: The recipient's email address.
           maxLength: 254
-          minLength: 1
-          pattern: ^\s*\S
         language:
           type: string
           description: "The email language: `KO`, `EN` or an additional shop language."
@@ -25279,7 +25276,6 @@ components:
           description: The email address notified when advertising should be suspended
             or resumed.
           maxLength: 254
-          minLength: 0
         advertised:
           type: boolean
           description: Whether the product is being advertised.
@@ -25505,7 +25501,6 @@ components:
           format: email
           description: The email address notified when replenishment fails.
           maxLength: 254
-          minLength: 0
         sugars:
           type: number
           description: "The sugars per 100 ml, in grams."
@@ -25932,8 +25927,6 @@ components:
           format: email
           description: The recipient's email address.
           maxLength: 254
-          minLength: 1
-          pattern: ^\s*\S
         language:
           type: string
           description: "The email language: `KO`, `EN` or an additional shop language."
@@ -29823,7 +29816,6 @@ components:
             type: string
             format: email
             maxLength: 254
-            minLength: 0
           maxItems: 5
           minItems: 0
       required:

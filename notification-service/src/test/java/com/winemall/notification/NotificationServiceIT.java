@@ -758,6 +758,18 @@ class NotificationServiceIT {
     }
 
     @Test
+    void an_address_is_converted_to_ascii_or_rejected_where_it_is_typed() {
+        var test = "{\"address\":\"%s\",\"language\":\"EN\"}";
+
+        callAsAdmin(HttpMethod.POST, "/api/opening/email", test.formatted("é@example.com"), 400);
+        setRecipients("[\"é@example.com\"]").isBadRequest();
+        callAsAdmin(
+                HttpMethod.POST, "/api/opening/email", test.formatted("a@château.example"), 202);
+
+        sending.await().until(() -> SES.emailsTo("a@xn--chteau-xta.example").size() == 1);
+    }
+
+    @Test
     void the_checklist_and_the_metrics_show_a_sandbox() {
         SES.setAccount(SesServer.Account.SANDBOX);
         try {

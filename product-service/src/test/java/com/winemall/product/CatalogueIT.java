@@ -690,6 +690,7 @@ class CatalogueIT {
                         Map.of("initialStock", 1e9),
                         Map.of("reorderQuantity", 0),
                         Map.of("adManagerEmail", "not-an-address"),
+                        Map.of("stockManagerEmail", "hélène@example.com"),
                         Map.of("vintage", 99),
                         Map.of("name", "x".repeat(201)))) {
             var body = new HashMap<String, Object>();

@@ -1,5 +1,6 @@
 package com.winemall.notification.announcement;
 
+import com.winemall.starter.web.ValidEmailAddress;
 import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.content.NoticeEmail;
 import com.winemall.notification.email.Addressee;
@@ -25,9 +26,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
-import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
-import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -284,6 +283,6 @@ class DraftController {
     /// @param address the recipient's email address
     /// @param language the email language: `KO`, `EN` or an additional shop language
     record NewAnnouncementTest(
-            @NotBlank @jakarta.validation.constraints.Email @Size(max = 254) String address,
+            @NotNull @ValidEmailAddress String address,
             @NotNull @Schema(allowableValues = {"KO", "EN"}) String language) {}
 }

@@ -1,5 +1,6 @@
 package com.winemall.notification.email;
 
+import com.winemall.contracts.EmailSyntax;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
 
@@ -10,8 +11,19 @@ public sealed interface Addressee {
     /// have arrived from user-service yet.
     record Customer(CustomerId id) implements Addressee {}
 
-    record Staff(String address) implements Addressee {}
+    /// The settings and the wines store an address as it was typed.
+    record Staff(String address) implements Addressee {
+
+        public Staff {
+            address = EmailSyntax.normalizeIfValid(address);
+        }
+    }
 
     /// An address that does not belong to a user yet, or that a user is about to replace.
-    record Address(String address, Language language) implements Addressee {}
+    record Address(String address, Language language) implements Addressee {
+
+        public Address {
+            address = EmailSyntax.normalizeIfValid(address);
+        }
+    }
 }

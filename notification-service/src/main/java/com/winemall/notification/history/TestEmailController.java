@@ -1,5 +1,6 @@
 package com.winemall.notification.history;
 
+import com.winemall.starter.web.ValidEmailAddress;
 import com.winemall.notification.email.SendingLimitCache.AccountStatus;
 import com.winemall.notification.email.SendingLimitCache;
 import com.winemall.notification.content.StaffEmail;
@@ -17,9 +18,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
-import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
-import jakarta.validation.constraints.Size;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -98,7 +97,7 @@ class TestEmailController {
     /// @param address the recipient's email address
     /// @param language the email language: `KO`, `EN` or an additional shop language
     record NewTestEmail(
-            @NotBlank @jakarta.validation.constraints.Email @Size(max = 254) String address,
+            @NotNull @ValidEmailAddress String address,
             @NotNull @Schema(allowableValues = {"KO", "EN"}) String language) {}
 
     /// The email provider and the result of the last test email.

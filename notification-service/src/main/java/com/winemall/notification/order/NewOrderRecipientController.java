@@ -1,11 +1,11 @@
 package com.winemall.notification.order;
 
+import com.winemall.contracts.EmailSyntax;
+import com.winemall.starter.web.ValidEmailAddress;
 import com.winemall.starter.web.Caller;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
-import jakarta.validation.constraints.Email;
-import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.List;
@@ -51,7 +51,7 @@ class NewOrderRecipientController {
     @RolesAllowed("ADMIN")
     @PutMapping
     Recipients replace(Caller caller, @Valid @RequestBody Recipients body) {
-        recipients.replace(body.addresses());
+        recipients.replace(body.addresses().stream().map(EmailSyntax::normalizeIfValid).toList());
         log.atInfo().addKeyValue("callerId", caller.id()).log("recipients of new orders changed");
         return find();
     }
@@ -59,6 +59,5 @@ class NewOrderRecipientController {
     /// The recipients of new order notifications.
     ///
     /// @param addresses the email addresses notified of each paid order
-    record Recipients(
-            @NotNull @Size(max = 5) List<@NotBlank @Email @Size(max = 254) String> addresses) {}
+    record Recipients(@NotNull @Size(max = 5) List<@NotNull @ValidEmailAddress String> addresses) {}
 }

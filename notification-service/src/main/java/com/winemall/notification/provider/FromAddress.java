@@ -1,5 +1,8 @@
 package com.winemall.notification.provider;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import java.util.Optional;
+import com.winemall.contracts.EmailSyntax;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.notification.email.EmailSettings;
@@ -20,18 +23,27 @@ public final class FromAddress {
     /// @throws InvalidSettingException if the address is missing or malformed
     public FromAddress(EmailSettings settings, CurrentSettings currentSettings) {
         try {
-            this.address = new InternetAddress(settings.requireFrom(), true).getAddress();
+            var typed = new InternetAddress(settings.requireFrom(), true).getAddress();
+            // A relay may accept a sender such as shop@localhost.
+            this.address = EmailSyntax.normalizeIfValid(typed);
         } catch (AddressException _) {
-            throw new InvalidSettingException(
-                    "winemall.email.from",
-                    "is not an email address",
-                    "Write it like shop@example.com");
+            throw malformed();
+        }
+        if (!US_ASCII.newEncoder().canEncode(address)) {
+            throw malformed();
         }
         this.currentSettings = currentSettings;
     }
 
     public String address() {
         return address;
+    }
+
+    /// Returns the seller's address for the header `Reply-To`. One that is invalid is left out,
+    /// because the provider would reject every email with it.
+    public Optional<String> replyTo() {
+        return Optional.ofNullable(currentSettings.get().merchant().email())
+                .flatMap(EmailSyntax::normalize);
     }
 
     /// Returns the value of the header `From`. Its `toString` is ASCII, with the name quoted or
@@ -43,5 +55,10 @@ public final class FromAddress {
         } catch (UnsupportedEncodingException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static InvalidSettingException malformed() {
+        return new InvalidSettingException(
+                "winemall.email.from", "is not an email address", "Write it like shop@example.com");
     }
 }

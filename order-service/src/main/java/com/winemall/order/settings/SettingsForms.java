@@ -1,5 +1,6 @@
 package com.winemall.order.settings;
 
+import com.winemall.starter.web.ValidEmailAddress;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.PaymentMethod;
@@ -34,7 +35,6 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.DecimalMax;
 import jakarta.validation.constraints.DecimalMin;
 import jakarta.validation.constraints.Digits;
-import jakarta.validation.constraints.Email;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
@@ -170,13 +170,17 @@ final class SettingsForms {
     record MerchantForm(
             @Nullable @Size(max = 100) @Pattern(regexp = ONE_LINE, message = NOT_ONE_LINE)
                     String name,
-            @Nullable @Size(max = 254) @Email String email,
+            @Nullable @ValidEmailAddress String email,
             @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
             implements SectionForm<Merchant> {
 
+        MerchantForm {
+            email = unlessBlank(email);
+        }
+
         @Override
         public void fill(SectionBuilder<Merchant> section, Merchant before) {
-            section.set("name", unlessBlank(name)).set("email", unlessBlank(email));
+            section.set("name", unlessBlank(name)).set("email", email);
         }
     }
 

@@ -591,6 +591,7 @@ class SettingsIT {
                     limits       | {"bottlesMax":2,"lapsedOrdersMax":1001,"pause":"PT1H","backorderUnitsMax":1} | lapsedOrdersMax
                     limits       | {"bottlesMax":2,"lapsedOrdersMax":0,"pause":null,"backorderUnitsMax":1} | pause
                     age          | {"adultCheck":"NEVER"}                                                | adultCheck
+                    merchant     | {"email":"hélène@example.com"}                                        | email
                     merchant     | {"phone":"01234567890123456789012345678901234567890"}                 | phone
                     """)
     void an_unusable_value_is_named_and_changes_nothing(

@@ -1,10 +1,9 @@
 package com.winemall.product.catalogue;
 
+import com.winemall.starter.web.ValidEmailAddress;
 import jakarta.persistence.Embeddable;
-import jakarta.validation.constraints.Email;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
-import jakarta.validation.constraints.Size;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +21,8 @@ public record StockPolicy(
         @Nullable @Min(0) @Max(NewProduct.STOCK_MAX) Integer reorderPoint,
         @Nullable @Min(1) @Max(NewProduct.STOCK_MAX) Integer reorderQuantity,
         Boolean advertised,
-        @Nullable @Email(regexp = Wine.NOT_BLANK) @Size(max = 254) String adManagerEmail,
-        @Nullable @Email(regexp = Wine.NOT_BLANK) @Size(max = 254) String stockManagerEmail) {
+        @Nullable @ValidEmailAddress String adManagerEmail,
+        @Nullable @ValidEmailAddress String stockManagerEmail) {
 
     public StockPolicy {
         advertised = Objects.requireNonNullElse(advertised, false);

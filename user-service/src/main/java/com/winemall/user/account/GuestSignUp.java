@@ -3,7 +3,7 @@ package com.winemall.user.account;
 import com.winemall.contracts.Language;
 import com.winemall.user.domain.PersonName;
 import com.winemall.user.domain.ShopLanguage;
-import com.winemall.user.domain.ValidEmailAddress;
+import com.winemall.starter.web.ValidEmailAddress;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import org.jspecify.annotations.Nullable;

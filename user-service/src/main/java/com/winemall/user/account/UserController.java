@@ -32,7 +32,7 @@ import com.winemall.user.domain.ShopLanguage;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserNotFoundException;
 import com.winemall.user.domain.UserRepository;
-import com.winemall.user.domain.ValidEmailAddress;
+import com.winemall.starter.web.ValidEmailAddress;
 import com.winemall.user.email.ConfirmEmailHandler;
 import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.password.PasswordLength;

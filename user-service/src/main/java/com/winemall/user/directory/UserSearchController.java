@@ -1,5 +1,6 @@
 package com.winemall.user.directory;
 
+import com.winemall.contracts.EmailSyntax;
 import com.winemall.starter.clients.api.Profile;
 import com.winemall.starter.clients.api.UserLookupApi;
 import com.winemall.user.domain.User;
@@ -11,7 +12,6 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -41,9 +41,7 @@ class UserSearchController implements UserLookupApi {
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/users")
     List<Profile> find(@RequestParam String email) {
-        return users.findByEmailKey(email.toLowerCase(Locale.ROOT)).stream()
-                .map(User::profile)
-                .toList();
+        return users.findByEmailKey(EmailSyntax.keyOf(email)).stream().map(User::profile).toList();
     }
 
     /// Lets staff find a customer who calls, by parts of the name or the address.
@@ -70,7 +68,7 @@ class UserSearchController implements UserLookupApi {
     public List<Profile> lookUp(Lookup body) {
         var keys =
                 Objects.requireNonNullElse(body.emails(), List.<String>of()).stream()
-                        .map(email -> email.toLowerCase(Locale.ROOT))
+                        .map(EmailSyntax::keyOf)
                         .toList();
         return users
                 .findByIdInOrEmailKeyIn(Objects.requireNonNullElse(body.ids(), List.of()), keys)

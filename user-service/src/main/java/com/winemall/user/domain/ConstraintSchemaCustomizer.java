@@ -23,7 +23,6 @@ public class ConstraintSchemaCustomizer implements PropertyCustomizer {
 
     private static void describe(Annotation constraint, Schema<?> schema) {
         switch (constraint) {
-            case ValidEmailAddress _ -> schema.format("email").maxLength(254);
             case PersonName _ -> schema.minLength(1).maxLength(100);
             case PasswordLength length -> schema.minLength(length.min()).maxLength(length.max());
             default -> {}

@@ -10,7 +10,7 @@ import com.winemall.user.domain.PersonName;
 import com.winemall.user.domain.ShopLanguage;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserRepository;
-import com.winemall.user.domain.ValidEmailAddress;
+import com.winemall.starter.web.ValidEmailAddress;
 import com.winemall.user.email.EmailTokenRepository.Requester;
 import com.winemall.user.password.LoginAttemptLimiter;
 import com.winemall.user.password.PasswordHasher;

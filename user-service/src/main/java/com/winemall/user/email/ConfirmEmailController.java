@@ -10,7 +10,7 @@ import com.winemall.user.domain.AccountDeletedException;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.PasswordVerifier;
 import com.winemall.user.domain.UserRepository;
-import com.winemall.user.domain.ValidEmailAddress;
+import com.winemall.starter.web.ValidEmailAddress;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.session.SessionRepository;

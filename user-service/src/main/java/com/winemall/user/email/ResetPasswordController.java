@@ -9,7 +9,7 @@ import com.winemall.user.domain.AccountDeletedException;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserRepository;
-import com.winemall.user.domain.ValidEmailAddress;
+import com.winemall.starter.web.ValidEmailAddress;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.email.EmailTokenRepository.Requester;
 import com.winemall.user.password.LoginAttemptLimiter;

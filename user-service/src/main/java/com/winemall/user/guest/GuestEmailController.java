@@ -11,7 +11,7 @@ import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.UserEventPublisher;
 import com.winemall.user.domain.UserNotFoundException;
 import com.winemall.user.domain.UserRepository;
-import com.winemall.user.domain.ValidEmailAddress;
+import com.winemall.starter.web.ValidEmailAddress;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;

@@ -13,7 +13,7 @@ import com.winemall.user.account.SignUpWithoutPasswordHandler;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.ShopLanguage;
 import com.winemall.user.domain.User;
-import com.winemall.user.domain.ValidEmailAddress;
+import com.winemall.starter.web.ValidEmailAddress;
 import com.winemall.user.email.LoginLinkHandler;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;

@@ -10,7 +10,7 @@ import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.PasswordVerifier;
 import com.winemall.user.domain.PersonName;
 import com.winemall.user.domain.ShopLanguage;
-import com.winemall.user.domain.ValidEmailAddress;
+import com.winemall.starter.web.ValidEmailAddress;
 import com.winemall.user.login.LoginHandler.TokenPair;
 import com.winemall.user.login.ProviderLinkRepository.ProviderLink;
 import com.winemall.user.oidc.Authorization;

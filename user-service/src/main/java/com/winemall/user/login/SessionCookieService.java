@@ -1,5 +1,6 @@
 package com.winemall.user.login;
 
+import com.winemall.contracts.EmailSyntax;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ClientNetwork;
 import com.winemall.user.login.LoginHandler.TokenPair;
@@ -15,7 +16,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseCookie;
@@ -78,7 +78,7 @@ class SessionCookieService {
                 .encodeToString(
                         secret.hmac(
                                 ServiceSecret.Purpose.KNOWN_BROWSERS,
-                                id + " " + email.toLowerCase(Locale.ROOT)));
+                                id + " " + EmailSyntax.keyOf(email)));
     }
 
     /// Gives a browser a new login, and ends the one whose cookies this replaces.

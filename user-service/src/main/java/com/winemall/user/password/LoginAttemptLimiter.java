@@ -1,5 +1,6 @@
 package com.winemall.user.password;
 
+import com.winemall.contracts.EmailSyntax;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.starter.jobs.RetentionPolicy;
@@ -11,7 +12,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -144,8 +144,9 @@ public class LoginAttemptLimiter implements RetentionPolicyProvider {
         return new RetryLaterException(UserProblem.LOGIN_LOCKED, remaining);
     }
 
-    /// The key is hashed, because people sometimes type their password into the address field.
+    /// The key is hashed, because people sometimes type their password into the address field. All
+    /// spellings of an address share it, or each would have its own guesses.
     private static byte[] key(String email, String client) {
-        return Sha256.of(email.toLowerCase(Locale.ROOT) + "\n" + client);
+        return Sha256.of(EmailSyntax.keyOf(email) + "\n" + client);
     }
 }

@@ -11,7 +11,7 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StepUpRequiredException;
 import com.winemall.tokens.Role;
 import com.winemall.user.domain.EmailAddress;
-import com.winemall.user.domain.ValidEmailAddress;
+import com.winemall.starter.web.ValidEmailAddress;
 import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.staff.StaffMember.Status;

@@ -157,6 +157,19 @@ class LoginIT {
     }
 
     @Test
+    void another_spelling_of_the_domain_gets_no_further_guesses() {
+        var user = api.aUser();
+        var withSoftHyphen = user.email().replace("@", "@\u00ad");
+        assertThat(api.login(withSoftHyphen, PASSWORD).status()).isEqualTo(200);
+
+        for (int i = 0; i < ATTEMPTS; i++) {
+            api.login(user.email(), "wrong " + i);
+        }
+
+        assertThat(api.login(withSoftHyphen, PASSWORD).outcome()).isEqualTo("429 LOGIN_LOCKED");
+    }
+
+    @Test
     void after_five_wrong_passwords_even_the_right_one_has_to_wait() {
         var user = api.aUser();
         for (int i = 0; i < ATTEMPTS; i++) {

@@ -1,5 +1,8 @@
 package com.winemall.starter.openapi;
 
+import java.lang.reflect.AnnotatedParameterizedType;
+import com.winemall.starter.web.ValidEmailAddress;
+import com.winemall.contracts.EmailSyntax;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
@@ -67,6 +70,7 @@ final class RecordSchemaConverter implements ModelConverter {
             field.setMinLength(Math.max(1, Objects.requireNonNullElse(field.getMinLength(), 1)));
             field.setPattern(Objects.requireNonNullElse(field.getPattern(), "^\\s*\\S"));
         }
+        describeEmailAddresses(component.getAnnotatedType(), field);
         boolean isNullable = component.getAnnotatedType().isAnnotationPresent(Nullable.class);
         var inclusion = inclusion(component);
         // An Optional is a field that a Patch can empty.
@@ -77,6 +81,15 @@ final class RecordSchemaConverter implements ModelConverter {
                 inclusion == Include.ALWAYS || (!isNullable && inclusion != Include.NON_EMPTY);
         if (isRequired && (schema.getRequired() == null || !schema.getRequired().contains(name))) {
             schema.addRequiredItem(name);
+        }
+    }
+
+    private static void describeEmailAddresses(
+            java.lang.reflect.AnnotatedType type, Schema<?> field) {
+        if (type.isAnnotationPresent(ValidEmailAddress.class)) {
+            field.format("email").maxLength(EmailSyntax.LENGTH_MAX);
+        } else if (type instanceof AnnotatedParameterizedType list && field.getItems() != null) {
+            describeEmailAddresses(list.getAnnotatedActualTypeArguments()[0], field.getItems());
         }
     }
 

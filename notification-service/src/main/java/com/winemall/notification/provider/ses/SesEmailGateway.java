@@ -11,7 +11,6 @@ import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.settings.CurrentSettings;
 import java.util.List;
-import java.util.stream.Stream;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.sesv2.SesV2Client;
@@ -42,7 +41,6 @@ class SesEmailGateway implements EmailGateway {
     private final SesV2Client ses;
     private final SesSettings settings;
     private final FromAddress from;
-    private final CurrentSettings currentSettings;
 
     SesEmailGateway(
             SesV2Client ses,
@@ -52,7 +50,6 @@ class SesEmailGateway implements EmailGateway {
         this.ses = ses;
         this.settings = settings;
         this.from = new FromAddress(emails, currentSettings);
-        this.currentSettings = currentSettings;
     }
 
     @Override
@@ -108,8 +105,7 @@ class SesEmailGateway implements EmailGateway {
         }
         return SendEmailRequest.builder()
                 .fromEmailAddress(from.withName().toString())
-                .replyToAddresses(
-                        Stream.ofNullable(currentSettings.get().merchant().email()).toList())
+                .replyToAddresses(from.replyTo().stream().toList())
                 .destination(Destination.builder().toAddresses(email.to()).build())
                 .content(EmailContent.builder().simple(message.build()).build())
                 .emailTags(tag("email-id", emailId), tag("kind", email.kind().name()))

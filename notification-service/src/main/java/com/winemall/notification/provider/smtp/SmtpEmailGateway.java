@@ -45,7 +45,6 @@ import org.springframework.stereotype.Component;
 class SmtpEmailGateway implements EmailGateway {
 
     private final FromAddress from;
-    private final CurrentSettings currentSettings;
     private final String domain;
     private final Duration timeout;
     private final IdGenerator ids;
@@ -59,7 +58,6 @@ class SmtpEmailGateway implements EmailGateway {
             SslBundles bundles,
             IdGenerator ids) {
         this.from = new FromAddress(emails, currentSettings);
-        this.currentSettings = currentSettings;
         this.domain = from.address().substring(from.address().lastIndexOf('@') + 1);
         this.timeout = emails.sendTimeout();
         this.ids = ids;
@@ -123,7 +121,7 @@ class SmtpEmailGateway implements EmailGateway {
         } catch (AddressException e) {
             return new SendResult.Failed(email.reason("invalid address: " + e.getMessage()));
         }
-        // An email that an operator sends again gets a new id, because mailboxes drop duplicates.
+        // An email that is resent gets a new id, because mailboxes drop duplicates.
         var messageId = "<" + ids.next() + "@" + domain + ">";
         message.setHeader("Message-ID", messageId);
         compose(email, message);
@@ -141,9 +139,9 @@ class SmtpEmailGateway implements EmailGateway {
 
     private void compose(RenderedEmail email, ObservedMessage message) throws MessagingException {
         message.setFrom(from.withName());
-        var replyTo = currentSettings.get().merchant().email();
-        if (replyTo != null) {
-            message.setReplyTo(InternetAddress.parse(replyTo));
+        var replyTo = from.replyTo();
+        if (replyTo.isPresent()) {
+            message.setReplyTo(InternetAddress.parse(replyTo.get()));
         }
         message.setSubject(email.subject(), UTF_8.name());
         for (var header : email.headers().entrySet()) {

@@ -1,5 +1,7 @@
 package com.winemall.notification.provider.ses;
 
+import com.winemall.settings.ShopSettings;
+import com.winemall.settings.Merchant;
 import com.winemall.notification.provider.EmailGateway;
 import com.winemall.notification.email.ProviderAccount;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -82,6 +84,22 @@ class SesEmailGatewayTest {
                                     """);
                     assertThat(body.at("/ConfigurationSetName").asString()).isEqualTo("emails");
                 });
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "contact@château.example | [\"contact@xn--chteau-xta.example\"]",
+                "hélène@example.com | []"
+            })
+    void the_reply_address_is_ascii_or_left_out(String ofSeller, String replyTo) {
+        var seller = new Merchant("Cellar", null, null, null, ofSeller, null, null);
+
+        gateway(server.uri(), "10s", TestSettings.KOREAN_SHOP.with(seller)).send(EMAIL);
+
+        assertThat(server.requestsTo(ADDRESS).getFirst().body().at("/ReplyToAddresses"))
+                .hasToString(replyTo);
     }
 
     @Test
@@ -296,9 +314,13 @@ class SesEmailGatewayTest {
     }
 
     private static SesEmailGateway gateway(URI endpoint, String sendTimeout) {
+        return gateway(endpoint, sendTimeout, TestSettings.KOREAN_SHOP);
+    }
+
+    private static SesEmailGateway gateway(URI endpoint, String sendTimeout, ShopSettings shop) {
         var settings = new SesSettings(endpoint, "ap-northeast-2", "key", "secret", "emails");
         var emails = TestSettings.with(Map.of("send-timeout", sendTimeout));
         SesV2Client client = new SesConfiguration().ses(settings, emails, choosing("SIMULATOR"));
-        return new SesEmailGateway(client, settings, emails, () -> TestSettings.KOREAN_SHOP);
+        return new SesEmailGateway(client, settings, emails, () -> shop);
     }
 }

@@ -1,5 +1,6 @@
 package com.winemall.order.sales.allocation;
 
+import com.winemall.contracts.EmailSyntax;
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.sales.core.rules.NewAllocationList;
 import com.winemall.order.sales.core.sale.SalePlan;
@@ -11,13 +12,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +28,6 @@ record CheckedList(List<CheckedRow> rows) {
     /// The list is limited, because each change that staff make to an allocation reads all of it.
     static final int ROWS_MAX = 5_000;
 
-    private static final Pattern ADDRESS = Pattern.compile("[!-~]{1,64}@[!-~]{1,189}");
-
     /// @param lookUp the user lookup by email address
     static CheckedList of(List<ListFile.Row> rows, Function<Set<String>, List<User>> lookUp) {
         if (rows.size() > ROWS_MAX) {
@@ -39,15 +36,15 @@ record CheckedList(List<CheckedRow> rows) {
         var addresses =
                 rows.stream()
                         .map(ListFile.Row::email)
-                        .filter(ADDRESS.asMatchPredicate())
+                        .flatMap(email -> EmailSyntax.normalize(email).stream())
                         .collect(Collectors.toSet());
         Map<String, User> users = new HashMap<>();
-        lookUp.apply(addresses).forEach(user -> users.put(key(user.email()), user));
+        lookUp.apply(addresses).forEach(user -> users.put(EmailSyntax.keyOf(user.email()), user));
 
         Set<String> seen = new HashSet<>();
         List<CheckedRow> checked = new ArrayList<>();
         for (var row : rows) {
-            var user = users.get(key(row.email()));
+            var user = users.get(EmailSyntax.keyOf(row.email()));
             checked.add(
                     new CheckedRow(
                             row.number(),
@@ -56,17 +53,13 @@ record CheckedList(List<CheckedRow> rows) {
                             row.quantities().isEmpty() ? null : row.quantities(),
                             user == null ? null : user.id(),
                             user == null ? null : user.name(),
-                            error(row, user, seen.add(key(row.email())))));
+                            error(row, user, seen.add(EmailSyntax.keyOf(row.email())))));
         }
         return new CheckedList(checked);
     }
 
-    private static String key(String email) {
-        return email.toLowerCase(Locale.ROOT);
-    }
-
     private static @Nullable RowError error(ListFile.Row row, @Nullable User user, boolean isNew) {
-        if (!ADDRESS.matcher(row.email()).matches()) {
+        if (!EmailSyntax.isValid(row.email())) {
             return RowError.NO_ADDRESS;
         }
         if (user == null) {

@@ -1,5 +1,6 @@
-package com.winemall.user.domain;
+package com.winemall.starter.web;
 
+import com.winemall.contracts.EmailSyntax;
 import jakarta.validation.Constraint;
 import jakarta.validation.ConstraintValidator;
 import jakarta.validation.ConstraintValidatorContext;
@@ -10,13 +11,14 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.jspecify.annotations.Nullable;
 
-/// The text must be a valid [EmailAddress].
+/// The text must be an email address by the rule of [EmailSyntax].
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.FIELD)
+@Target({ElementType.FIELD, ElementType.TYPE_USE})
 @Constraint(validatedBy = ValidEmailAddress.Validator.class)
 public @interface ValidEmailAddress {
 
-    String message() default "must be an email address of at most 254 characters";
+    String message() default
+            "must be an email address of at most 254 characters, in ASCII before the @";
 
     Class<?>[] groups() default {};
 
@@ -26,7 +28,7 @@ public @interface ValidEmailAddress {
 
         @Override
         public boolean isValid(@Nullable String text, ConstraintValidatorContext context) {
-            return text == null || EmailAddress.isValid(text);
+            return text == null || EmailSyntax.isValid(text);
         }
     }
 }
