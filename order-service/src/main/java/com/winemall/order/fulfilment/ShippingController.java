@@ -70,7 +70,7 @@ class ShippingController {
                     Returns the order for its packing slip. For a paid delivery that is not on hold,
                     sets `sentToCellarAt`, so that its customer can no longer cancel it. Idempotent.
                     """)
-    @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
+    @RolesAllowed({"CELLAR", "SUPPORT"})
     @NoStaffDecision
     @ProblemCodes("404 ORDER_NOT_FOUND")
     @PostMapping("/api/orders/{id}/packing-slip")

@@ -80,8 +80,8 @@ class StaffOrderController {
 
                     To export all matching orders, combine `scope=all` with `Accept: text/csv`, or
                     with the `.xlsx` media type for a workbook of orders and line items. Exports
-                    reject `newestFirst` and unknown parameters. An export by `CELLAR`, or with
-                    `status=PREPARING`, sets `sentToCellarAt` on the paid deliveries in it.
+                    reject `newestFirst` and unknown parameters. An export by `CELLAR`, or by
+                    `SUPPORT` with `status=PREPARING`, sets `sentToCellarAt` on its paid deliveries.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
@@ -143,8 +143,10 @@ class StaffOrderController {
                 "after",
                 "page",
                 "size");
-        // Any file of a person who packs, and any file of the orders to pack, is a packing list.
-        boolean isPackingList = caller.has(Role.CELLAR) || filter.status() == OrderStatus.PREPARING;
+        // Any file of the cellar is a packing list. ACCOUNTING changes nothing, not even this.
+        boolean isPackingList =
+                caller.has(Role.CELLAR)
+                        || (caller.has(Role.SUPPORT) && filter.status() == OrderStatus.PREPARING);
         return new OrderFile(
                 list,
                 search(filter),
