@@ -1,6 +1,5 @@
 package com.winemall.user;
 
-import org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher;
 import com.winemall.settings.ShopUrl;
 import com.winemall.settings.Watchdog;
 import com.winemall.spreadsheets.ColumnChoiceService;
@@ -12,6 +11,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.security.oauth2.server.resource.web.BearerTokenResolver;
 import org.springframework.security.oauth2.server.resource.web.DefaultBearerTokenResolver;
+import org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher;
 
 @SpringBootApplication
 @ConfigurationPropertiesScan

@@ -1,12 +1,12 @@
 package com.winemall.user;
 
-import com.winemall.user.password.SaltedEncoder;
 import com.winemall.settings.LocalMall;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestClock;
 import com.winemall.user.directory.FakeOrderService;
 import com.winemall.user.login.FakeProviders;
 import com.winemall.user.password.CheapHashes;
+import com.winemall.user.password.SaltedEncoder;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;

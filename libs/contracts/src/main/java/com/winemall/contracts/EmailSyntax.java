@@ -1,7 +1,7 @@
 package com.winemall.contracts;
 
-import java.util.Locale;
 import java.net.IDN;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

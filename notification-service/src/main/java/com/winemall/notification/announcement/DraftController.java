@@ -1,6 +1,5 @@
 package com.winemall.notification.announcement;
 
-import com.winemall.starter.web.ValidEmailAddress;
 import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.content.NoticeEmail;
 import com.winemall.notification.email.Addressee;
@@ -16,6 +15,7 @@ import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.ValidEmailAddress;
 import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;

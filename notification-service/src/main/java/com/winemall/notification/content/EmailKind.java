@@ -1,10 +1,10 @@
 package com.winemall.notification.content;
 
-import java.util.function.Predicate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Every kind of email. A further one needs a constant here, its [EmailContent], and a template in
 /// each language.

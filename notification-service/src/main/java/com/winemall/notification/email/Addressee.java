@@ -1,7 +1,7 @@
 package com.winemall.notification.email;
 
-import com.winemall.contracts.EmailSyntax;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EmailSyntax;
 import com.winemall.contracts.Language;
 
 /// The recipient as known when the email is written.

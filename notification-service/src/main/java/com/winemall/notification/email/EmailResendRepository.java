@@ -1,14 +1,14 @@
 package com.winemall.notification.email;
 
-import java.util.Set;
-import java.util.List;
-import com.winemall.notification.content.OfferEmail;
-import com.winemall.notification.content.EmailContent;
-import com.winemall.notification.content.EmailKind;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
+import com.winemall.notification.content.EmailContent;
+import com.winemall.notification.content.EmailKind;
+import com.winemall.notification.content.OfferEmail;
 import java.time.Clock;
+import java.util.List;
+import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 

@@ -1,18 +1,18 @@
 package com.winemall.notification.history;
 
-import com.winemall.starter.web.ValidEmailAddress;
-import com.winemall.notification.email.SendingLimitCache.AccountStatus;
-import com.winemall.notification.email.SendingLimitCache;
 import com.winemall.notification.content.StaffEmail;
 import com.winemall.notification.email.Addressee;
 import com.winemall.notification.email.Email;
 import com.winemall.notification.email.EmailQueryRepository;
 import com.winemall.notification.email.EmailQueryRepository.EmailSummary;
 import com.winemall.notification.email.EmailRepository;
+import com.winemall.notification.email.SendingLimitCache;
+import com.winemall.notification.email.SendingLimitCache.AccountStatus;
 import com.winemall.notification.template.RequestedLanguage;
 import com.winemall.settings.Providers;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ValidEmailAddress;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;

@@ -1,8 +1,8 @@
 package com.winemall.notification.provider;
 
-import java.util.Optional;
-import java.io.Serial;
 import com.winemall.notification.email.ProviderAccount;
+import java.io.Serial;
+import java.util.Optional;
 
 /// Sends emails through an email provider.
 public interface EmailGateway {

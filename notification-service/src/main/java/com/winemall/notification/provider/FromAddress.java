@@ -1,10 +1,9 @@
 package com.winemall.notification.provider;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
-import java.util.Optional;
-import com.winemall.contracts.EmailSyntax;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.winemall.contracts.EmailSyntax;
 import com.winemall.notification.email.EmailSettings;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.InvalidSettingException;
@@ -12,6 +11,7 @@ import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import java.io.UncheckedIOException;
 import java.io.UnsupportedEncodingException;
+import java.util.Optional;
 
 /// The sender of all emails: the address in `winemall.email.from`, under the shop's present name. A
 /// name in that setting is ignored, so that a renamed shop does not write under its old one.

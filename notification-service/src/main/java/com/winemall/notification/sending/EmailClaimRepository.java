@@ -1,6 +1,5 @@
 package com.winemall.notification.sending;
 
-import com.winemall.notification.email.SendingLimitCache;
 import static com.winemall.starter.database.jdbc.SqlArrays.longs;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
@@ -14,6 +13,7 @@ import com.winemall.notification.email.EmailSettings;
 import com.winemall.notification.email.EmailStatus;
 import com.winemall.notification.email.OrderReminderRepository;
 import com.winemall.notification.email.OutdatedEmails;
+import com.winemall.notification.email.SendingLimitCache;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Languages;

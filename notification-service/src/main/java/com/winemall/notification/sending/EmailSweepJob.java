@@ -1,7 +1,7 @@
 package com.winemall.notification.sending;
 
-import com.winemall.notification.email.EmailResendRepository;
 import com.winemall.notification.email.EmailRecipientRepository;
+import com.winemall.notification.email.EmailResendRepository;
 import com.winemall.notification.email.EmailStatus;
 import com.winemall.starter.jobs.PollingJob;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package com.winemall.notification.sending;
 
-import com.winemall.notification.email.SendingLimitCache;
 import static com.winemall.notification.email.SomeEmails.emailTo;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
@@ -15,6 +14,7 @@ import com.winemall.notification.email.EmailQueryRepository;
 import com.winemall.notification.email.EmailSettings;
 import com.winemall.notification.email.EmailStatus;
 import com.winemall.notification.email.OpenTransaction;
+import com.winemall.notification.email.SendingLimitCache;
 import com.winemall.notification.email.SomeEmails;
 import com.winemall.notification.email.TestSettings;
 import com.winemall.notification.provider.SendResult;

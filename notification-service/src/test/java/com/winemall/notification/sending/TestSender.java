@@ -1,8 +1,8 @@
 package com.winemall.notification.sending;
 
-import com.winemall.notification.email.SendingLimitCache;
 import com.winemall.notification.email.EmailDatabase;
 import com.winemall.notification.email.EmailSettings;
+import com.winemall.notification.email.SendingLimitCache;
 import com.winemall.notification.email.TestSettings;
 import com.winemall.notification.provider.EmailGateway;
 import com.winemall.notification.sending.EmailClaimRepository.Attempt;

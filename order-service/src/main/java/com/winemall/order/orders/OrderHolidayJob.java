@@ -1,8 +1,8 @@
 package com.winemall.order.orders;
 
-import java.time.Instant;
 import com.winemall.starter.jobs.PollingJob;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 

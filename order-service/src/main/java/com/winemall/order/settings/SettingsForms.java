@@ -1,6 +1,5 @@
 package com.winemall.order.settings;
 
-import com.winemall.starter.web.ValidEmailAddress;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.PaymentMethod;
@@ -30,6 +29,7 @@ import com.winemall.settings.TimesToPay;
 import com.winemall.settings.Vat;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.TextForm;
+import com.winemall.starter.web.ValidEmailAddress;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.DecimalMax;

@@ -1,6 +1,5 @@
 package com.winemall.order.fulfilment;
 
-import com.winemall.order.TestResponse;
 import static com.winemall.order.Shop.ALMAVIVA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -9,6 +8,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.TestResponse;
 import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.test.TestTokens;
 import org.junit.jupiter.api.AutoClose;

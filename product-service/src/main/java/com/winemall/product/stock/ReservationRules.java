@@ -1,10 +1,9 @@
 package com.winemall.product.stock;
 
-import org.jspecify.annotations.Nullable;
-import com.winemall.contracts.SaleId;
-import com.winemall.contracts.OrderId;
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.reply.StockReply;
@@ -12,6 +11,7 @@ import com.winemall.product.stock.Hold.State;
 import java.time.Instant;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Reserves stock for all lines of an order or for none. A reservation consists of one [Hold] per
 /// line, which sets its units aside until it expires. Units come from general stock or, for an

@@ -1,8 +1,5 @@
 package com.winemall.simulation;
 
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.time.Instant;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.order.backoffice.statement.Booking;
@@ -19,9 +16,12 @@ import com.winemall.order.orders.core.refunds.RefundState;
 import com.winemall.order.orders.core.refunds.Withdrawal;
 import com.winemall.order.sales.core.sale.SaleKind;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package com.winemall.user.account;
 
 import com.winemall.contracts.Language;
+import com.winemall.starter.web.ValidEmailAddress;
 import com.winemall.user.domain.PersonName;
 import com.winemall.user.domain.ShopLanguage;
-import com.winemall.starter.web.ValidEmailAddress;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import org.jspecify.annotations.Nullable;

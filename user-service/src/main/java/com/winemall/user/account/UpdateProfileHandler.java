@@ -1,12 +1,11 @@
 package com.winemall.user.account;
 
-import com.winemall.user.password.LoginAttemptLimiter;
-import com.winemall.user.domain.EmailAddress;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Patch;
 import com.winemall.user.domain.AccountDeletedException;
+import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.PasswordVerifier;
 import com.winemall.user.domain.PersonName;
 import com.winemall.user.domain.ShopLanguage;
@@ -15,6 +14,7 @@ import com.winemall.user.domain.UserEventPublisher;
 import com.winemall.user.domain.UserRepository;
 import com.winemall.user.domain.VerifiedPassword;
 import com.winemall.user.email.PasswordChangeService;
+import com.winemall.user.password.LoginAttemptLimiter;
 import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.password.PasswordLength;
 import java.util.Objects;

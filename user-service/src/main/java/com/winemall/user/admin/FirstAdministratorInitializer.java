@@ -22,8 +22,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
-/// Registers the first administrator at start, unless the shop has an administrator or the
-/// address has an account. The configured password must not revive one who has left.
+/// Registers the first administrator at start, unless the shop has an administrator or the address
+/// has an account. The configured password must not revive one who has left.
 @Component
 class FirstAdministratorInitializer implements ApplicationRunner {
 

@@ -1,6 +1,5 @@
 package com.winemall.user.domain;
 
-import java.util.function.Predicate;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;
@@ -9,6 +8,7 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.user.session.RevocationRepository;
 import java.time.Clock;
 import java.util.List;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;

@@ -1,8 +1,8 @@
 package com.winemall.user.email;
 
-import com.winemall.contracts.user.LinkRequest.AccountClaimRequested;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
+import com.winemall.contracts.user.LinkRequest.AccountClaimRequested;
 import com.winemall.contracts.user.LinkRequest.LoginLinkRequested;
 import com.winemall.contracts.user.LinkRequest.PasswordResetRequested;
 import com.winemall.starter.IdGenerator;

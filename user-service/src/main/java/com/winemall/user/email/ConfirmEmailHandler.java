@@ -1,10 +1,10 @@
 package com.winemall.user.email;
 
-import com.winemall.user.UserProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.user.UserProblem;
 import com.winemall.user.domain.AccountDeletedException;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.EmailAddressLockRepository;

@@ -1,11 +1,11 @@
 package com.winemall.user.email;
 
-import com.winemall.user.domain.User;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.security.FixedWindowCounter;
 import com.winemall.starter.web.ClientNetwork;
 import com.winemall.user.domain.EmailAddress;
+import com.winemall.user.domain.User;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.secret.ServiceSecret.Purpose;
 import java.time.Clock;

@@ -1,12 +1,12 @@
 package com.winemall.user.email;
 
 import com.winemall.contracts.user.LinkRequest.PasswordChanged;
-import com.winemall.user.domain.UserEventPublisher;
-import java.time.Clock;
 import com.winemall.user.domain.User;
+import com.winemall.user.domain.UserEventPublisher;
 import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.staff.AccountRecovery;
+import java.time.Clock;
 import org.springframework.stereotype.Component;
 
 /// Replaces a password, and ends every other way into the account: its logins, its passkeys and the

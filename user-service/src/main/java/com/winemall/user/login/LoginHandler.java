@@ -1,12 +1,12 @@
 package com.winemall.user.login;
 
-import com.winemall.user.domain.VerifiedPassword;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.user.domain.AccountBlockedException;
 import com.winemall.user.domain.PasswordVerifier;
 import com.winemall.user.domain.User;
+import com.winemall.user.domain.VerifiedPassword;
 import com.winemall.user.session.Session;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.token.AccessTokenIssuer;

@@ -1,12 +1,12 @@
 package com.winemall.user.login;
 
-import com.winemall.user.domain.PasswordVerifier;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.IdempotencyKey;
 import com.winemall.starter.web.idempotency.SafeToRepeat;
 import com.winemall.user.UserProblem;
+import com.winemall.user.domain.PasswordVerifier;
 import com.winemall.user.session.SessionRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.PermitAll;

@@ -1,7 +1,5 @@
 package com.winemall.user.password;
 
-import org.bouncycastle.crypto.params.Argon2Parameters;
-import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import static com.winemall.user.password.PasswordConfiguration.HASH_BYTES;
 import static com.winemall.user.password.PasswordConfiguration.LANES;
 import static com.winemall.user.password.PasswordConfiguration.SALT_BYTES;
@@ -12,6 +10,8 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
+import org.bouncycastle.crypto.params.Argon2Parameters;
 import org.springframework.security.crypto.argon2.Argon2PasswordEncoder;
 import org.springframework.security.crypto.codec.Utf8;
 import org.springframework.security.crypto.keygen.KeyGenerators;

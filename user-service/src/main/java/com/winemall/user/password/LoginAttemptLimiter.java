@@ -1,8 +1,8 @@
 package com.winemall.user.password;
 
-import com.winemall.contracts.EmailSyntax;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
+import com.winemall.contracts.EmailSyntax;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.secret.Sha256;

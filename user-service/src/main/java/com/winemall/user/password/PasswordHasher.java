@@ -1,15 +1,14 @@
 package com.winemall.user.password;
 
-import java.util.function.UnaryOperator;
-import java.util.Objects;
-import java.util.Arrays;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.BackpressureException;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.password.PasswordConfiguration.HashingCosts;
 import com.winemall.user.secret.ServiceSecret;
 import java.text.Normalizer;
+import java.util.Arrays;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -17,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.springframework.security.crypto.keygen.KeyGenerators;
 import org.springframework.stereotype.Component;
 

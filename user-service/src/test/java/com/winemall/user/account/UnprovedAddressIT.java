@@ -1,7 +1,5 @@
 package com.winemall.user.account;
 
-import com.winemall.test.TestClock;
-import java.time.Duration;
 import static com.winemall.user.Api.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,11 +7,13 @@ import com.winemall.contracts.user.LinkRequest.AccountClaimRequested;
 import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.contracts.user.LinkRequest.PasswordChanged;
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;
+import com.winemall.test.TestClock;
 import com.winemall.user.Api;
 import com.winemall.user.Api.Account;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
 import com.winemall.user.WatchedEncoder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

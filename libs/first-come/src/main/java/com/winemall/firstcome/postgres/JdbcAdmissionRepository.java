@@ -1,6 +1,5 @@
 package com.winemall.firstcome.postgres;
 
-import java.util.Set;
 import static com.winemall.starter.database.jdbc.SqlArrays.booleans;
 import static com.winemall.starter.database.jdbc.SqlArrays.ints;
 import static com.winemall.starter.database.jdbc.SqlArrays.longs;
@@ -24,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;

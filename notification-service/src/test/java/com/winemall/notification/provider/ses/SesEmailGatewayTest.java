@@ -1,20 +1,20 @@
 package com.winemall.notification.provider.ses;
 
-import com.winemall.settings.ShopSettings;
-import com.winemall.settings.Merchant;
-import com.winemall.notification.provider.EmailGateway;
-import com.winemall.notification.email.ProviderAccount;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.notification.content.EmailKind;
 import com.winemall.notification.email.EmailId;
+import com.winemall.notification.email.ProviderAccount;
 import com.winemall.notification.email.TestSettings;
 import com.winemall.notification.provider.Attachment;
+import com.winemall.notification.provider.EmailGateway;
 import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.notification.provider.ses.SesServer.Response;
+import com.winemall.settings.Merchant;
 import com.winemall.settings.Providers;
+import com.winemall.settings.ShopSettings;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package com.winemall.order.backoffice.exports;
 
-import java.util.function.UnaryOperator;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderListRepository;
@@ -11,6 +10,7 @@ import com.winemall.spreadsheets.CsvWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package com.winemall.order.orders.changes;
 
-import com.winemall.order.orders.web.CellarHandoff;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChildRepository;
 import com.winemall.order.orders.OrderRepository;
@@ -11,6 +10,7 @@ import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.refunds.Refund;
+import com.winemall.order.orders.web.CellarHandoff;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.starter.database.dataloss.DataLossService;
 import com.winemall.starter.web.Caller;

@@ -1,9 +1,9 @@
 package com.winemall.order.orders.web;
 
-import com.winemall.tokens.Role;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.starter.web.Caller;
+import com.winemall.tokens.Role;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;

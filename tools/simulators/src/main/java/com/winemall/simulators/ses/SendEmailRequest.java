@@ -1,6 +1,7 @@
 package com.winemall.simulators.ses;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package com.winemall.starter.database.dataloss;
 
-import java.time.Duration;
 import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.starter.database.dataloss.Heartbeat.Writer;
 import com.winemall.starter.database.jdbc.RecordMapper;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

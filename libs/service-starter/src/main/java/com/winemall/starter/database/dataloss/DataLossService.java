@@ -1,6 +1,5 @@
 package com.winemall.starter.database.dataloss;
 
-import java.time.Duration;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.database.dataloss.DataLossRepository.Written;
 import com.winemall.starter.database.dataloss.Heartbeat.Writer;
@@ -8,6 +7,7 @@ import com.winemall.starter.database.lock.QueryLock;
 import com.winemall.starter.secret.Sha256;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;

@@ -1,17 +1,17 @@
 package com.winemall.order.orders.core.rules;
 
 import com.winemall.contracts.PaymentMethod;
-import java.time.LocalDateTime;
-import com.winemall.order.orders.core.payments.PaymentExtension;
 import com.winemall.contracts.QuietHours;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.fulfilment.Pickup;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.payments.PaymentExtension;
 import com.winemall.order.orders.core.rules.ExtensionRules.Outcome;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;

@@ -1,33 +1,33 @@
 package com.winemall.order.orders.core.rules;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import com.winemall.contracts.PaymentMethod;
-import java.time.LocalDate;
-import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
-import com.winemall.order.orders.core.fulfilment.ClosedDays.Period;
-import java.time.Duration;
-import static com.winemall.order.orders.core.StoredOrder.NOON;
 import static com.winemall.order.orders.core.StoredOrder.DUE;
 import static com.winemall.order.orders.core.StoredOrder.ID;
+import static com.winemall.order.orders.core.StoredOrder.NOON;
 import static com.winemall.order.orders.core.StoredOrder.anOrder;
 import static com.winemall.order.orders.core.StoredOrder.day;
 import static com.winemall.order.orders.core.StoredOrder.dispute;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
+import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.fulfilment.ClosedDays;
+import com.winemall.order.orders.core.fulfilment.ClosedDays.Period;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.rules.ExtensionRules.Outcome;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DeadlineRulesTest {
 

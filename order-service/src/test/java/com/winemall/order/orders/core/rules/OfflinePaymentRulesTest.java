@@ -1,6 +1,5 @@
 package com.winemall.order.orders.core.rules;
 
-import java.time.Instant;
 import static com.winemall.contracts.PaymentMethod.AT_PICKUP;
 import static com.winemall.contracts.PaymentMethod.TRANSFER;
 import static com.winemall.order.orders.core.StoredOrder.CUSTOMER;
@@ -72,6 +71,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.tokens.Role;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
