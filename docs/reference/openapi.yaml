@@ -5326,7 +5326,7 @@ paths:
 
         Staff and API keys can set `scope=all` to search all customers' orders. These results include `customerId`, and are sorted oldest first unless `newestFirst=true`. `q` matches order numbers (the last eight characters of the ID) and tracking numbers regardless of separators, even within longer text.
 
-        To export all matching orders, combine `scope=all` with `Accept: text/csv`, or with the `.xlsx` media type for a workbook of orders and line items. Exports reject `newestFirst` and unknown parameters. An export by `CELLAR`, or with `status=PREPARING`, sets `sentToCellarAt` on the paid deliveries in it.
+        To export all matching orders, combine `scope=all` with `Accept: text/csv`, or with the `.xlsx` media type for a workbook of orders and line items. Exports reject `newestFirst` and unknown parameters. An export by `CELLAR`, or by `SUPPORT` with `status=PREPARING`, sets `sentToCellarAt` on its paid deliveries.
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: orderList
@@ -6616,7 +6616,7 @@ paths:
       description: |-
         Returns the order for its packing slip. For a paid delivery that is not on hold, sets `sentToCellarAt`, so that its customer can no longer cancel it. Idempotent.
 
-        **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+        **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`.
       operationId: fulfilmentSendToCellar
@@ -6645,7 +6645,6 @@ paths:
       x-roles:
       - CELLAR
       - SUPPORT
-      - ACCOUNTING
       - ADMIN
   /api/orders/{id}/payment:
     get:
