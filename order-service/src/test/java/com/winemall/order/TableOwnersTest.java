@@ -113,7 +113,7 @@ class TableOwnersTest {
     private static final Pattern WRITTEN =
             Pattern.compile("\\b(?:insert into|update|delete from)\\s+(\\w+)");
     private static final Pattern MAPPED =
-            Pattern.compile("(?:SqlTable<\\w*>\\(\\s*|@Table\\(name = )\"(\\w+)\"");
+            Pattern.compile("(?:SqlTable(?:<\\w*>|\\.of)\\(\\s*|@Table\\(name = )\"(\\w+)\"");
 
     @Test
     void no_module_names_a_table_of_another_one() throws IOException {
@@ -134,7 +134,7 @@ class TableOwnersTest {
                                 Path.of("sales/A.java"),
                                 "sql(\"select 1 from sale join customer_order using (id)\")"))
                 .containsExactly("A.java of sales reads customer_order");
-        assertThat(violations(Path.of("payments/B.java"), "new SqlTable<>(\n\"refund\", \"id\""))
+        assertThat(violations(Path.of("payments/B.java"), "SqlTable.of(\n\"refund\", \"id\""))
                 .containsExactly("B.java of payments writes refund");
         assertThat(
                         violations(

@@ -1,57 +1,52 @@
 package com.winemall.starter.database.jdbc;
 
-import java.lang.reflect.Constructor;
-import java.lang.reflect.RecordComponent;
-import java.sql.Array;
+import com.winemall.starter.database.jdbc.RecordPart.Group;
+import com.winemall.starter.database.jdbc.RecordPart.Leaf;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.postgresql.util.PGobject;
-import org.springframework.beans.BeanUtils;
-import org.springframework.core.ResolvableType;
-import org.springframework.core.convert.ConversionService;
-import org.springframework.core.convert.TypeDescriptor;
-import org.springframework.core.convert.converter.Converter;
-import org.springframework.core.convert.converter.ConverterFactory;
-import org.springframework.core.convert.support.DefaultConversionService;
+import java.util.function.UnaryOperator;
 import org.springframework.jdbc.core.RowMapper;
-import org.springframework.jdbc.support.JdbcUtils;
-import tools.jackson.databind.json.JsonMapper;
 
-/// Maps a row to a record by name: the component `placedAt` comes from the column `placed_at`.
-/// Other columns are ignored. A missing column, or null for a primitive, throws.
+/// Maps a record to columns by name: the component `placedAt` has the column `placed_at`. It reads
+/// rows, and [SqlTable] writes them with it. Reading ignores other columns. A missing column, or
+/// null for a primitive, throws.
 ///
-/// | Column | Component |
+/// | Component | Column |
 /// |---|---|
-/// | `json`, `jsonb` (not cast to text) | any type that Jackson reads, or the JSON as a `String` |
-/// | array | `List` or `Set`, with converted elements |
-/// | text | enum, by its `toString()` or else its name |
-/// | any | what JDBC or Spring converts it to, such as an `Instant` or a public ID record |
+/// | string, number, boolean, `UUID`, `Instant`, `LocalDate`, `LocalTime` | the matching type |
+/// | enum | `text`: its `toString()`. Its name is read, too |
+/// | `Duration` | `bigint`: whole seconds |
+/// | record whose only component is `value`, such as an ID | that of its value |
+/// | `List` or `Set` of the above | array |
+/// | any other type | `jsonb`, by Jackson |
+///
+/// Reading also accepts `jsonb` (not cast to text) for a collection, and whatever else JDBC or
+/// Spring can convert. Mappers are immutable. Keep a customised one in a constant.
 ///
 /// `JdbcClient.query(Class)` reads neither JSON nor arrays, catches a driver exception for every
 /// `Instant` and ID, and declares its rows nullable.
 public final class RecordMapper<R extends Record> implements RowMapper<R> {
 
     private static final Map<Class<?>, RecordMapper<?>> MAPPERS = new ConcurrentHashMap<>();
-    private static final ConversionService CONVERSIONS = conversions();
 
-    private final Constructor<R> constructor;
-    private final List<Column> columns;
+    private final Class<R> type;
+    private final Group root;
 
-    private RecordMapper(Class<R> type) {
-        constructor = Objects.requireNonNull(BeanUtils.findPrimaryConstructor(type));
-        columns = Stream.of(type.getRecordComponents()).map(Column::of).toList();
+    private RecordMapper(Class<R> type, Group root) {
+        this.type = type;
+        this.root = root;
     }
 
     @SuppressWarnings("unchecked") // Each mapper is cached under its own type.
     public static <R extends Record> RecordMapper<R> of(Class<R> type) {
-        return (RecordMapper<R>) MAPPERS.computeIfAbsent(type, _ -> new RecordMapper<>(type));
+        return (RecordMapper<R>)
+                MAPPERS.computeIfAbsent(
+                        type, _ -> new RecordMapper<>(type, Group.of(type, "", it -> it, false)));
     }
 
     /// Reads the current row, for a record that is one part of a larger result.
@@ -59,67 +54,58 @@ public final class RecordMapper<R extends Record> implements RowMapper<R> {
         return of(type).mapRow(row, 0);
     }
 
+    /// Gives the components of these nested records their own columns, at any depth. A `@Nullable`
+    /// record is null if all of its columns are.
+    public RecordMapper<R> flatten(Class<?>... records) {
+        var types = Set.of(records);
+        return new RecordMapper<>(type, root.replaceLeaves(it -> flatten(it, types)));
+    }
+
+    private static RecordPart flatten(Leaf leaf, Set<Class<?>> types) {
+        return types.contains(leaf.component().getType())
+                ? leaf.flattened().replaceLeaves(it -> flatten(it, types))
+                : leaf;
+    }
+
+    /// @param component its name, or as much of its path as makes it unique, such as `vat.zone`
+    public RecordMapper<R> rename(String component, String column) {
+        return change(component, it -> it.named(column));
+    }
+
+    /// Writes a collection as `jsonb` instead of an array, or a `String` that holds JSON as
+    /// `jsonb`.
+    public RecordMapper<R> json(String component) {
+        return change(component, Leaf::asJson);
+    }
+
+    /// Stores this value, such as an empty list, as null, and reads null as this value.
+    public RecordMapper<R> nullFor(String component, Object value) {
+        return change(component, it -> it.nullFor(value));
+    }
+
+    private RecordMapper<R> change(String component, UnaryOperator<Leaf> change) {
+        var paths = root.leaves().map(Leaf::path).toList();
+        var path = "." + component;
+        var matches =
+                paths.contains(path)
+                        ? List.of(path)
+                        : paths.stream().filter(it -> it.endsWith(path)).toList();
+        if (matches.size() != 1) {
+            throw new IllegalArgumentException(
+                    "%s must name one component of %s, but names %s"
+                            .formatted(component, type.getSimpleName(), matches));
+        }
+        return new RecordMapper<>(
+                type,
+                root.replaceLeaves(it -> matches.contains(it.path()) ? change.apply(it) : it));
+    }
+
+    List<SqlTable.Column<R>> columns() {
+        return root.leaves().map(Leaf::<R>toColumn).toList();
+    }
+
     @Override
     public R mapRow(ResultSet row, int rowNumber) throws SQLException {
-        var values = new @Nullable Object[columns.size()];
-        for (int i = 0; i < values.length; i++) {
-            values[i] = columns.get(i).read(row);
-        }
-        return BeanUtils.instantiateClass(constructor, values);
-    }
-
-    private static ConversionService conversions() {
-        var conversions = new DefaultConversionService();
-        conversions.addConverterFactory(new EnumConverterFactory());
-        return conversions;
-    }
-
-    private record Column(String name, TypeDescriptor type) {
-
-        static Column of(RecordComponent component) {
-            return new Column(
-                    JdbcUtils.convertPropertyNameToUnderscoreName(component.getName()),
-                    new TypeDescriptor(
-                            ResolvableType.forType(component.getGenericType()), null, null));
-        }
-
-        @Nullable Object read(ResultSet row) throws SQLException {
-            if (type.getType() == Instant.class) {
-                return SqlTimes.instantOrNull(row, name);
-            }
-            if (BeanUtils.isSimpleValueType(type.getType())) {
-                return convert(
-                        JdbcUtils.getResultSetValue(row, row.findColumn(name), type.getType()));
-            }
-            var value = row.getObject(name);
-            return switch (value) {
-                case Array array -> convert(array.getArray());
-                case PGobject json -> parse(json);
-                case null, default -> convert(value);
-            };
-        }
-
-        private @Nullable Object convert(@Nullable Object value) {
-            return CONVERSIONS.convert(value, type);
-        }
-
-        private @Nullable Object parse(PGobject json) {
-            var mapper = JsonMapper.shared();
-            return mapper.readValue(
-                    json.getValue(), mapper.constructType(type.getResolvableType().getType()));
-        }
-    }
-
-    private static final class EnumConverterFactory implements ConverterFactory<String, Enum<?>> {
-
-        @Override
-        public <E extends Enum<?>> Converter<String, E> getConverter(Class<E> type) {
-            return text ->
-                    Stream.of(type.getEnumConstants())
-                            .filter(it -> it.toString().equals(text) || it.name().equals(text))
-                            .findFirst()
-                            .orElseThrow(
-                                    () -> new IllegalArgumentException("unknown constant " + text));
-        }
+        return type.cast(Objects.requireNonNull(root.read(row)));
     }
 }
