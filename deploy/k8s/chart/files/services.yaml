@@ -35,7 +35,7 @@ order-service:
   port: 8083
   database: orders
   redis: true
-  calls: [user-service, product-service, coupon-service]
+  calls: [user-service, product-service, coupon-service, order-orchestrator]
   secrets: [WINEMALL_SERVICEKEYS, WINEMALL_FIRSTCOME_RECEIPTKEY]
   optionalSecrets:
     - WINEMALL_ADDRESSSEARCH_JUSOKEY
