@@ -115,6 +115,10 @@
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <subethasmtp.version>7.2.2</subethasmtp.version>
 
+    <!-- code generation -->
+    <record-builder.version>52</record-builder.version>
+    <javapoet.version>0.7.0</javapoet.version>
+
     <!-- checks -->
     <error-prone.version>2.54.0</error-prone.version>
     <nullaway.version>0.14.4</nullaway.version>
@@ -539,6 +543,14 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+    <dependency>
+      <!-- Only the compiler reads its annotation. Spring Boot's plugin would package it, were it not optional. -->
+      <groupId>io.soabase.record-builder</groupId>
+      <artifactId>record-builder-core</artifactId>
+      <version>${record-builder.version}</version>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 
   <build>
@@ -721,6 +733,11 @@
               <version>${nullaway.version}</version>
             </path>
             <path>
+              <groupId>io.soabase.record-builder</groupId>
+              <artifactId>record-builder-processor</artifactId>
+              <version>${record-builder.version}</version>
+            </path>
+            <path>
               <!-- Writes down which settings there are: for editors, and for the checks of deploy/k8s. -->
               <groupId>org.springframework.boot</groupId>
               <artifactId>spring-boot-configuration-processor</artifactId>
@@ -831,7 +848,10 @@
                 </goals>
                 <phase>compile</phase>
                 <configuration>
-                  <proc>none</proc>
+                  <annotationProcessors>
+                    <annotationProcessor>io.soabase.recordbuilder.processor.RecordBuilderProcessor</annotationProcessor>
+                  </annotationProcessors>
+                  <generatedSourcesDirectory>${project.build.directory}/generated-sources/unchecked</generatedSourcesDirectory>
                   <compilerArgs combine.self="override">
                     <arg>-Xlint:none</arg>
                   </compilerArgs>
@@ -906,6 +926,12 @@
       <activation>
         <jdk>[17,21)</jdk>
       </activation>
+      <properties>
+        <jar.configuration-processor>${settings.localRepository}/org/springframework/boot/spring-boot-configuration-processor/${spring-boot.version}/spring-boot-configuration-processor-${spring-boot.version}.jar</jar.configuration-processor>
+        <jar.record-builder-processor>${settings.localRepository}/io/soabase/record-builder/record-builder-processor/${record-builder.version}/record-builder-processor-${record-builder.version}.jar</jar.record-builder-processor>
+        <jar.record-builder-core>${settings.localRepository}/io/soabase/record-builder/record-builder-core/${record-builder.version}/record-builder-core-${record-builder.version}.jar</jar.record-builder-core>
+        <jar.javapoet>${settings.localRepository}/com/palantir/javapoet/javapoet/${javapoet.version}/javapoet-${javapoet.version}.jar</jar.javapoet>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -913,13 +939,13 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerId>frgaal</compilerId>
-              <!-- frgaal ignores this list, so the processor is a dependency below, and an argument names its jar. -->
+              <!-- frgaal ignores this list, so the processors are dependencies below, and an argument names their jars. -->
               <annotationProcessorPaths combine.self="override"/>
-              <!-- It would warn that the processor runs on an older JDK. Warnings fail the build where "more-checks" applies. -->
+              <!-- It would warn that the processors run on an older JDK. Warnings fail the build where "more-checks" applies. -->
               <showWarnings>false</showWarnings>
               <compilerArgs combine.self="override">
                 <arg>-processorpath</arg>
-                <arg>${settings.localRepository}/org/springframework/boot/spring-boot-configuration-processor/${spring-boot.version}/spring-boot-configuration-processor-${spring-boot.version}.jar</arg>
+                <arg>${jar.configuration-processor}${path.separator}${jar.record-builder-processor}${path.separator}${jar.record-builder-core}${path.separator}${jar.javapoet}</arg>
               </compilerArgs>
             </configuration>
             <dependencies>
@@ -938,6 +964,16 @@
                 <groupId>org.springframework.boot</groupId>
                 <artifactId>spring-boot-configuration-processor</artifactId>
                 <version>${spring-boot.version}</version>
+              </dependency>
+              <dependency>
+                <groupId>io.soabase.record-builder</groupId>
+                <artifactId>record-builder-processor</artifactId>
+                <version>${record-builder.version}</version>
+              </dependency>
+              <dependency>
+                <groupId>com.palantir.javapoet</groupId>
+                <artifactId>javapoet</artifactId>
+                <version>${javapoet.version}</version>
               </dependency>
             </dependencies>
           </plugin>
@@ -972,7 +1008,7 @@
                 <id>default-compile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Parameters,picocli.CommandLine.Spec -Xep:RequireExplicitNullMarking:ERROR -Xep:MissingSummary:OFF</arg>
+                    <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Parameters,picocli.CommandLine.Spec -Xep:RequireExplicitNullMarking:ERROR -Xep:MissingSummary:OFF -XepExcludedPaths:.*/generated-sources/.*</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
