@@ -921,7 +921,7 @@
     </profile>
     <profile>
       <!-- A Maven on JDK 17 would start the toolchain's javac fifty times, which takes a quarter of the whole build.
-           frgaal is the same javac 25, ported to older JDKs, so it runs inside Maven (ADR 94). -->
+           frgaal is the same javac 25, ported to older JDKs, so it runs inside Maven. -->
       <id>older-maven</id>
       <activation>
         <jdk>[17,21)</jdk>

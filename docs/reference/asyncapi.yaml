@@ -8152,7 +8152,7 @@ components:
           type: integer
           format: int64
           description: "The free delivery threshold: a subtotal in minor units, before any coupon."
-      description: "The delivery rate of one zone (ADR 83). An order keeps the rate of its zone, and both the saga and order-service compute with it."
+      description: "The delivery rate of one zone (ADR 82). An order keeps the rate of its zone, and both the saga and order-service compute with it."
     DiscountableLine:
       title: DiscountableLine
       type: object
@@ -8486,7 +8486,7 @@ components:
           items:
             $ref: "#/components/schemas/MixedCase"
           description: The mixed cases that the order's lines fill.
-      description: "The automatic discounts and mixed cases under which an order was priced. `savingsOn` is the one pricing function of the quote, the order and all later changes (ADR 124). Amounts are in minor units."
+      description: "The automatic discounts and mixed cases under which an order was priced. `savingsOn` is the one pricing function of the quote, the order and all later changes (ADR 112). Amounts are in minor units."
     PricedLine:
       title: PricedLine
       type: object

@@ -43,7 +43,7 @@ const withParameter = <P extends ListPath>(path: P, parameter: string) =>
 export const atPage = <P extends ListPath>(path: P, page: number) =>
   withParameter(path, `page=${page}`);
 
-/** Lets a long list stop counting, which would otherwise read the whole history (ADR 119). */
+/** Lets a long list stop counting, which would otherwise read the whole history (ADR 36). */
 export const withoutExactTotal = <P extends ListPath>(path: P) =>
   withParameter(path, "exactTotal=false");
 

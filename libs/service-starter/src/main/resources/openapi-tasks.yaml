@@ -1,6 +1,6 @@
 # The endpoint groups in /docs, each with its controllers' tags. This list becomes x-tagGroups in
 # the OpenAPI document. Groups cannot replace the tags, because generated clients name their
-# classes after tags (ADR 101).
+# classes after tags (ADR 43).
 - name: Products
   tags: [Product, PriceChange, DiscountRule, MixedCase, PriceQuote, Term, Photo, OwnTerm, RestockSubscription, Unsubscribe, SkuLookup]
 - name: Orders

@@ -21,7 +21,7 @@ spring:
       connection-init-sql: set statement_timeout = '29s'
       data-source-properties:
         connectTimeout: 3
-        # The longest wait for a silent server. A failover does not wait for it (ADR 81).
+        # The longest wait for a silent server. A failover does not wait for it (ADR 80).
         socketTimeout: 30
         # Number of executions after which a statement is prepared on the server.
         prepareThreshold: 3

@@ -1,4 +1,4 @@
-/// order-service: orders, payments and limited sales. Each subpackage is a module (ADR 54).
+/// order-service: orders, payments and limited sales. Each subpackage is a module (ADR 13).
 @NullMarked
 package com.winemall.order;
 

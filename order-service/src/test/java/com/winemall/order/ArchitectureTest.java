@@ -78,7 +78,7 @@ class ArchitectureTest {
                     .dependOnClassesThat()
                     .areAnnotatedWith(Internal.class);
 
-    /// From the bottom up (ADR 109). A package may use only lower layers.
+    /// From the bottom up (ADR 13). A package may use only lower layers.
     private static final List<Set<String>> CORE_LAYERS =
             List.of(
                     Set.of("core"),

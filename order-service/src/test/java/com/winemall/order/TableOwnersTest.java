@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Each table belongs to one module, and the SQL of other modules must not name it (ADR 54).
+/// Each table belongs to one module, and the SQL of other modules must not name it (ADR 13).
 class TableOwnersTest {
 
     private static final Path SOURCES = Path.of("src/main/java/com/winemall/order");

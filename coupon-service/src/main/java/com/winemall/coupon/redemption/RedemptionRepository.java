@@ -39,7 +39,7 @@ import org.springframework.stereotype.Repository;
 /// Redemptions in PostgreSQL: three statements for a batch of any size, and a few more for each
 /// discount code. The lateral joins force an index lookup for each key; for `= any(:keys)` the
 /// planner scans the whole table while it is small. The subselects in `unnest` let PostgreSQL reuse
-/// the generic plans (ADR 115).
+/// the generic plans (ADR 6).
 @Repository
 class RedemptionRepository {
 

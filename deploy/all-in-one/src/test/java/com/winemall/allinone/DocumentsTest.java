@@ -58,19 +58,37 @@ class DocumentsTest {
         assertThat(listed).containsAll(decisions());
     }
 
+    /// A released migration cannot be edited, so the index says where its numbers lead.
     @Test
     void each_decision_that_is_named_by_its_number_exists() {
-        var numbers =
-                decisions().stream().map(name -> Integer.valueOf(name.substring(0, 4))).toList();
+        var numbers = decisions().stream().map(DocumentsTest::numberOf).toList();
+        var redirected =
+                find("(?m)^\\| ([\\d, ]+) \\| \\[", read(DECISIONS.resolve("README.md"))).stream()
+                        .flatMap(cell -> Stream.of(cell.split(", ")))
+                        .toList();
+        var scripts = SOURCES.stream().filter(file -> !file.getFileName().toString().contains("."));
+        var files = sources("md|java|m?js|tsx?|sql|lua|yaml|xml|txt|sh|properties").stream();
         var unknown = new ArrayList<String>();
-        for (var file : sources("md|java|tsx?|sql|lua|yaml|xml|txt")) {
+        for (var file : Stream.concat(files, scripts).toList()) {
+            boolean isMigration = file.getFileName().toString().matches("V\\d+__.*\\.sql");
             // The number can be on the next line of a comment.
             find("\\bADR[\\s/*#-]+(\\d+)", read(file)).stream()
-                    .filter(number -> !numbers.contains(Integer.valueOf(number)))
+                    .filter(number -> !numbers.contains(number))
+                    .filter(number -> !(isMigration && redirected.contains(number)))
                     .forEach(number -> unknown.add(PROJECT.relativize(file) + ": " + number));
         }
 
         assertThat(unknown).isEmpty();
+        assertThat(numbers).noneMatch(redirected::contains);
+    }
+
+    @Test
+    void a_link_that_names_a_decision_by_its_number_leads_to_that_decision() {
+        var link = Pattern.compile("\\[ADR (\\d+)]\\((?:[^)]*/)?([^)]+)\\)");
+
+        assertThat(sources("md").stream().flatMap(file -> link.matcher(read(file)).results()))
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(numberOf(it.group(2))).isEqualTo(it.group(1)));
     }
 
     @Test
@@ -180,6 +198,10 @@ class DocumentsTest {
                 .map(file -> file.getFileName().toString())
                 .filter(name -> name.endsWith(".md"))
                 .toList();
+    }
+
+    private static String numberOf(String decision) {
+        return decision.replaceAll("^0*|-.*", "");
     }
 
     /// Leaves out the guide's last section, whose calls are those of the simulators.

@@ -14,7 +14,7 @@ import org.springframework.util.AntPathMatcher;
 import org.yaml.snakeyaml.Yaml;
 
 /// A staff write marks a ballot's outcome by default if its route names an order or a customer (ADR
-/// 123). Every other one has to be listed here.
+/// 92). Every other one has to be listed here.
 class StaffOperationsTest {
 
     /// These find their subjects in a body, a file or a row, and pass them to [StaffInvolvement].

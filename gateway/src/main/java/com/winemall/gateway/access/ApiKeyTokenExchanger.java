@@ -21,7 +21,7 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Exchanges API keys for JWTs (token exchange), so that services handle only one kind of
-/// credential. These tokens are verified and revoked like users' tokens (ADR 89).
+/// credential. These tokens are verified and revoked like users' tokens (ADR 47).
 @Component
 class ApiKeyTokenExchanger {
 

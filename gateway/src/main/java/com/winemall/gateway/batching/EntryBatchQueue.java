@@ -37,7 +37,7 @@ import reactor.core.publisher.Mono;
 /// winners' commit (ADR 51).
 ///
 /// The queue's *watermark* is the timestamp of its oldest undecided entry. The service draws a
-/// lottery only when every gateway's watermark has passed the opening time (ADR 53).
+/// lottery only when every gateway's watermark has passed the opening time (ADR 21).
 final class EntryBatchQueue {
 
     private static final Logger log = LoggerFactory.getLogger(EntryBatchQueue.class);

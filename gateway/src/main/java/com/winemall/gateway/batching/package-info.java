@@ -1,5 +1,5 @@
 /// Batches sale entries and coupon claims ([EntryService], ADR 51), and token refreshes
-/// ([TokenRefreshRoute], ADR 77).
+/// ([TokenRefreshRoute]).
 @ApplicationModule(allowedDependencies = {"access", "overload", "routing", "server"})
 @NullMarked
 package com.winemall.gateway.batching;

@@ -1,4 +1,4 @@
-/// The [MicroCache] for responses that are the same for every caller (ADR 52).
+/// The [MicroCache] for responses that are the same for every caller (ADR 12).
 @ApplicationModule(allowedDependencies = {"access", "routing", "server"})
 @NullMarked
 package com.winemall.gateway.cache;

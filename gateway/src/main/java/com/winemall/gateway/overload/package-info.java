@@ -1,4 +1,4 @@
-/// Overload protection: load shedding ([LoadSheddingFilter], ADR 52) and the virtual [WaitingRoom]
+/// Overload protection: load shedding ([LoadSheddingFilter], ADR 12) and the virtual [WaitingRoom]
 /// (ADR 107). Both react to the [LoadMonitor].
 @ApplicationModule(allowedDependencies = {"access", "routing", "server"})
 @NullMarked

@@ -17,7 +17,7 @@ import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 
 /// Reports to notification-service while the condition of the alert `GatewayErrors` holds in this
-/// instance. The gateway pushes it, because services do not call the gateway (ADR 125).
+/// instance. The gateway pushes it, because services do not call the gateway (ADR 27).
 @Component
 class ErrorRateJob {
 

@@ -20,7 +20,7 @@ import reactor.pool.PoolBuilder;
 import reactor.pool.PooledRef;
 
 /// A bulkhead that limits concurrent requests per service. Excess requests wait in a cheap FIFO
-/// queue (ADR 72). Thread-safe.
+/// queue (ADR 12). Thread-safe.
 ///
 /// Without this backpressure, a spike would make most requests time out, and the resulting retry
 /// storm would keep the service overloaded.

@@ -5,7 +5,7 @@ import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRequest;
 
 /// A fast path for high-volume requests. Netty serves them without Spring's filters and routing,
-/// which would cost more than the response itself (ADR 76).
+/// which would cost more than the response itself (ADR 12).
 ///
 /// Every [RequestFilter] has already run. The route handles its own authentication and rate
 /// limiting, and the request body is not read. Implementations run on the event loops, so they must

@@ -19,7 +19,7 @@ import reactor.netty.http.server.HttpServerResponse;
 import reactor.netty.http.server.HttpServerRoutes;
 
 /// The front controller for all requests except assets. It runs the [RequestFilter] chain, then
-/// dispatches to a [DirectRoute] or to Spring (ADR 76).
+/// dispatches to a [DirectRoute] or to Spring (ADR 12).
 @Component
 class RequestDispatcher implements NettyRouteProvider {
 

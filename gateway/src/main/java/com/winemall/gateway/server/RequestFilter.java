@@ -3,7 +3,7 @@ package com.winemall.gateway.server;
 import reactor.core.publisher.Mono;
 
 /// A filter for all requests. [RequestDispatcher] runs these beans by `@Order`, before a
-/// [DirectRoute] or Spring gets the request (ADR 76).
+/// [DirectRoute] or Spring gets the request (ADR 12).
 ///
 /// Filters run on the event loops, so they must be cheap, thread-safe and non-blocking. They run
 /// before authentication and cannot read the body.

@@ -1,4 +1,4 @@
-/// WebSocket connections, subscriptions and live updates (ADR 52). Start with [WebSocketRoute].
+/// WebSocket connections, subscriptions and live updates (ADR 12). Start with [WebSocketRoute].
 @ApplicationModule(
         allowedDependencies = {"access", "batching", "cache", "overload", "routing", "server"})
 @NullMarked

@@ -22,7 +22,7 @@ import org.springframework.transaction.support.TransactionOperations;
 /// Runs audit queries with custom plans, so that PostgreSQL plans each one for its parameter
 /// values.
 ///
-/// The same query reads all rows or a few, depending on these values (ADR 71). After some
+/// The same query reads all rows or a few, depending on these values (ADR 15). After some
 /// executions of a prepared statement, PostgreSQL may otherwise switch to a generic plan, which
 /// scans the whole table.
 public class AuditQueryRunner {

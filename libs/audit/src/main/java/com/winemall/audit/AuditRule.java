@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.util.Set;
 
 /// The rules of the consistency audit. Each declares the subject of its violations, whether they
-/// put an order on hold, its grace period in seconds, and its repairs (ADR 69).
+/// put an order on hold, its grace period in seconds, and its repairs (ADR 15).
 ///
 /// The name of a constant is the rule's ID in findings, metrics and the HTTP API. Its description
 /// is in `messages/audit-rules.properties`, and is for display only.

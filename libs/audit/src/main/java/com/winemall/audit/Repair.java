@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// Corrects what the audit has found. The console shows the plans of the repairs that a finding's
-/// rule names, and runs the one that the operator confirms (ADR 69).
+/// rule names, and runs the one that the operator confirms (ADR 15).
 public interface Repair {
 
     RepairKind kind();

@@ -6,7 +6,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /// A service's part in resyncing a read model that has missed an event. The shop-wide audit finds
-/// the [Gap] and previews the repair (ADR 70). A bean of this type is served under
+/// the [Gap] and previews the repair (ADR 18). A bean of this type is served under
 /// `/repairs/read-models/{name}`.
 ///
 /// @param action the action, which runs outside any transaction and must be idempotent because it

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The delivery rate of one zone (ADR 83). An order keeps the rate of its zone, and both the saga
+/// The delivery rate of one zone (ADR 82). An order keeps the rate of its zone, and both the saga
 /// and order-service compute with it.
 ///
 /// @param zone the zone name; absent if the shop has a flat rate

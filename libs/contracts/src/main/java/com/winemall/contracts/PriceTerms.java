@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The automatic discounts and mixed cases under which an order was priced. [#savingsOn] is the one
-/// pricing function of the quote, the order and all later changes (ADR 124). Amounts are in minor
+/// pricing function of the quote, the order and all later changes (ADR 112). Amounts are in minor
 /// units.
 ///
 /// @param wines what the terms need to know about each wine of the order

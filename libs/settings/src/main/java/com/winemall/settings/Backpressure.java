@@ -3,7 +3,7 @@ package com.winemall.settings;
 import java.util.Map;
 
 /// The response header that marks a 503 as a deliberate rejection by the gateway or a service. The
-/// gateway's metrics count these responses separately from failures (ADR 72).
+/// gateway's metrics count these responses separately from failures (ADR 12).
 public final class Backpressure {
 
     public static final String HEADER = "X-Backpressure";

@@ -3,7 +3,7 @@ package com.winemall.settings;
 import java.time.Duration;
 
 /// The request with which a gateway tells notification-service that its error rate is high (ADR
-/// 125). It is a `POST` without a body, and needs a [service key][ServiceKeys].
+/// 27). It is a `POST` without a body, and needs a [service key][ServiceKeys].
 public final class GatewayErrorsReport {
 
     public static final String PATH = "/alerts/gateway-errors";

@@ -4,7 +4,9 @@ import com.winemall.contracts.LocalizedText;
 import org.jspecify.annotations.Nullable;
 
 /// A notice whose wording or artwork the law prescribes. The shop includes neither: the merchant
-/// supplies the official version as one of the [LegalNotices] (ADR 122).
+/// supplies the official version as one of the [LegalNotices].
+///
+/// A bundled notice that became outdated would look compliant and not be.
 public enum PrescribedNotice {
     /// The EU's harmonised notice on the legal guarantee of conformity, since 27 September 2026
     /// (Directive 2011/83, articles 6(1)(l) and 22a; Implementing Regulation 2025/1960, annex I).

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Where the shop delivers, and at which rate (ADR 83).
+/// Where the shop delivers, and at which rate.
 public final class Tariff {
 
     private static final List<String> ALL_COUNTRIES = List.of(Locale.getISOCountries());

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The territory within which a sale is never an export (ADR 121). It is the shop's country, unless
+/// The territory within which a sale is never an export (ADR 104). It is the shop's country, unless
 /// that shares its VAT territory with others.
 public final class VatArea {
 

@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// ES256 signing and verification of JWTs and receipts with Nimbus. It uses BoringSSL through
-/// Conscrypt, which is several times faster than the JDK and needs no warm-up (ADR 77). The
+/// Conscrypt, which is several times faster than the JDK and needs no warm-up (ADR 51). The
 /// provider is not installed in the JVM, so TLS and all other cryptography stay with the JDK.
 public final class Es256 {
 

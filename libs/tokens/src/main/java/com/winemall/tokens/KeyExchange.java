@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The endpoint at which a gateway exchanges an API key for an access token at user-service (ADR
-/// 89).
+/// 47).
 public final class KeyExchange {
 
     public static final String PATH = "/key-tokens";

@@ -1,5 +1,4 @@
-/// Alerts for a shop without Prometheus: emails to the administrators, and the uptime URL (ADR
-/// 125).
+/// Alerts for a shop without Prometheus: emails to the administrators, and the uptime URL (ADR 27).
 @ApplicationModule(allowedDependencies = {"content", "email", "staff"})
 @NullMarked
 package com.winemall.notification.alert;

@@ -56,7 +56,7 @@ public class EmailLockRepository {
     }
 
     /// Locks the emails of these orders until the current transaction ends, using lock striping
-    /// (ADR 116). Call it once per transaction. The shared lock of the group keeps out [#lockAll].
+    /// (ADR 11). Call it once per transaction. The shared lock of the group keeps out [#lockAll].
     public void lockOrders(Stream<OrderId> orders) {
         jdbc.sql(
                         """

@@ -25,7 +25,7 @@ import org.springframework.stereotype.Component;
 class InvoiceListener extends EmailListener<InvoiceIssued> {
 
     /// The email of an enclosed invoice is only a fallback. The sender withdraws it once the
-    /// confirmation has delivered the invoice (ADR 111).
+    /// confirmation has delivered the invoice (ADR 11).
     private static final Duration FALLBACK_DELAY = Duration.ofMinutes(5);
 
     private final EmailRepository emails;

@@ -1,5 +1,5 @@
 /// Reads sales and wines from the services that own them, at the moment when a reminder or an
-/// announcement is written (ADR 67).
+/// announcement is written (ADR 11).
 @ApplicationModule(allowedDependencies = {"content"})
 @NullMarked
 package com.winemall.notification.lookup;

@@ -15,7 +15,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /// Checkpoints the audit, so that scheduled runs are incremental without losing earlier findings
-/// (ADR 71).
+/// (ADR 15).
 @Component
 class AuditCheckpointRepository {
 

@@ -7,7 +7,7 @@ import java.util.Set;
 
 /// Reconciles a read model with its source. A read model is built from another service's events, so
 /// a lost event leaves it permanently stale. Both services list `items` for each order, user, wine
-/// or sale, and the read model must have every source item (ADR 70).
+/// or sale, and the read model must have every source item (ADR 18).
 ///
 /// @param itemsIfAbsent the items that count as present if the read model does not list the id
 record ReadModelRule(AuditRule id, FactList source, FactList readModel, Set<String> itemsIfAbsent) {

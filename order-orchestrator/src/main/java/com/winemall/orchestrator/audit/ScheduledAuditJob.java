@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 
 /// Runs the audits in the background, on one instance at a time: the regular ones, those that
-/// operators request, and the one after a data loss (ADR 19). It updates the metrics on all
+/// operators request, and the one after a data loss (ADR 15). It updates the metrics on all
 /// instances.
 @Component
 class ScheduledAuditJob {

@@ -1,4 +1,4 @@
-/// Repairs orders that are inconsistent across services (ADR 69). Start with [OrderRepair].
+/// Repairs orders that are inconsistent across services (ADR 15). Start with [OrderRepair].
 @ApplicationModule(allowedDependencies = {"saga"})
 @NullMarked
 package com.winemall.orchestrator.repair;

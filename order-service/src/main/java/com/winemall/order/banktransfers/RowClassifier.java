@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the questions that decide what a spreadsheet's row is, with the merchant's answers (ADR
-/// 120). The two word lists can only keep a row from becoming money. Pure: no I/O.
+/// 105). The two word lists can only keep a row from becoming money. Pure: no I/O.
 final class RowClassifier {
 
     private static final List<Meaning> SIGNS = List.of(CREDIT, DEBIT);

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/// Reports the orders that a stored transfer is matched to or names (ADR 123). A full payment
-/// counts only from the order's deadline, so it marks no order that is paid in time.
+/// Reports the orders that a stored transfer is matched to or names (ADR 92). A full payment counts
+/// only from the order's deadline, so it marks no order that is paid in time.
 @Component
 class TransferInvolvementRecorder {
 

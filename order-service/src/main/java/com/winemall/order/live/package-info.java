@@ -1,5 +1,5 @@
 /// Sends the changes of customers' orders, waitlist positions and coupons to the gateways, which
-/// hold the WebSocket connections (ADR 52).
+/// hold the WebSocket connections (ADR 12).
 @ApplicationModule(allowedDependencies = {"orders :: *", "orders", "fulfilment :: checkout"})
 @NullMarked
 package com.winemall.order.live;

@@ -1,7 +1,7 @@
 package com.winemall.order.orders;
 
 /// The conditions of polling jobs that belong to other modules, whose SQL must not name the tables
-/// of this one (ADR 54).
+/// of this one (ADR 13).
 public final class DueConditions {
 
     public static final String PAYMENTS = "(select min(due_at) from payment) <= :now";

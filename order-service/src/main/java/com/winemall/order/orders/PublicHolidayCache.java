@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Public holidays from Jollyday, with [KoreanHolidayCalendar] and `missing-holidays.xml` for those
-/// that it lacks (ADR 122). Regional holidays count for the whole country, because an order does
-/// not name its region. Jollyday is loaded on first use, so it does not slow down the startup.
+/// that it lacks. Regional holidays count for the whole country, because an order does not name its
+/// region. Jollyday is loaded on first use, so it does not slow down the startup.
 final class PublicHolidayCache implements PublicHolidays {
 
     private final Map<CountryYear, Set<LocalDate>> days = new ConcurrentHashMap<>();

@@ -8,7 +8,7 @@ import java.util.Set;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Keeps the paid orders on hold whose bottles were sold at the POS (ADR 88).
+/// Keeps the paid orders on hold whose bottles were sold at the POS.
 @Component
 @Transactional
 public class ShortageHandler {

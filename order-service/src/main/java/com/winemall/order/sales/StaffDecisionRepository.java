@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /// Enforces separation of duties between the staff who manage a release and its entrants. A user is
-/// one or the other, whichever came first. Staff cannot enter a ballot at all (ADR 123).
+/// one or the other, whichever came first. Staff cannot enter a ballot at all (ADR 92).
 public interface StaffDecisionRepository {
 
     /// Records that a user is about to decide, unless the user is an entrant. A decision before the

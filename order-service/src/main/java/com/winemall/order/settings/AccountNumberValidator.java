@@ -9,7 +9,7 @@ import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/// Checks the number of the merchant's bank account (ADR 100).
+/// Checks the number of the merchant's bank account.
 @Component
 class AccountNumberValidator {
 

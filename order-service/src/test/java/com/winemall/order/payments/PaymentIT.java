@@ -139,7 +139,7 @@ class PaymentIT {
         assertThat(permits.getAvailableConcurrentCalls()).isEqualTo(all);
     }
 
-    /// Fails if a new index covers a column that these steps change (ADR 118).
+    /// Fails if a new index covers a column that these steps change (ADR 6).
     @Test
     void the_steps_between_the_start_and_the_capture_are_hot_updates(
             @Autowired OrderChangeService orderChanges,

@@ -20,7 +20,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Draws 1,000 bottles among 20,000 and among 200,000 entries, while a customer orders from the
-/// shelf ten times a second. It is run by hand (ADR 92).
+/// shelf ten times a second. It is run by hand.
 @OrderServiceTest
 class BallotBenchmark {
 

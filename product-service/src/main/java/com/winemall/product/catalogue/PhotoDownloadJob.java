@@ -15,7 +15,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Downloads the photos that imports have named, and gives them to their wines (ADR 64).
+/// Downloads the photos that imports have named, and gives them to their wines.
+///
+/// A stored photo's row is kept as long as its wine, so a later import does not download its URL
+/// again, even if the photo there has changed.
 @Component
 class PhotoDownloadJob extends LeasedJob<Leased> {
 

@@ -10,7 +10,7 @@ import java.time.Clock;
 import java.util.UUID;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Provides notification-service with the wine details for reminders and announcements (ADR 67).
+/// Provides notification-service with the wine details for reminders and announcements (ADR 11).
 /// The path has no route from outside, and it also responds in a shop that shows its wines only to
 /// adults.
 @RestController

@@ -1,7 +1,7 @@
 package com.winemall.product.catalogue;
 
-/// Whether customers are offered a wine (ADR 86). Only a published wine is listed and takes orders
-/// outside a sale.
+/// Whether customers are offered a wine. Only a published wine is listed and takes orders outside a
+/// sale.
 public enum WineStatus {
     /// Only staff can read it, unless a sale or an order has it.
     DRAFT,

@@ -1,5 +1,5 @@
 /// Automatic discounts and mixed cases, and the price terms that they give a quote or an order (ADR
-/// 124). Begin with `PriceTermsService`.
+/// 112). Begin with `PriceTermsService`.
 @ApplicationModule(allowedDependencies = {"catalogue", "stock", "vocabulary"})
 @NullMarked
 package com.winemall.product.discounts;

@@ -19,7 +19,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Plans the import of a list of wines, and shows it, stores it at once, or starts it in the
-/// background (ADR 64).
+/// background (ADR 63).
 @Component
 class ImportProductsHandler {
 

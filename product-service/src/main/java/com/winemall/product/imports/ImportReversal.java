@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
-/// Undoes an import batch by batch (ADR 64). It deletes and changes wines by the same rules as
+/// Undoes an import batch by batch (ADR 63). It deletes and changes wines by the same rules as
 /// staff do, so the ledger and the former prices need no rules of their own.
 @Component
 class ImportReversal {

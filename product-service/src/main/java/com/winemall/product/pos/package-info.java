@@ -1,6 +1,6 @@
 /// Stock that a point of sale (POS) or staff report in a request or a file, as differences or as a
-/// count (ADR 88). Begin with `UpdateStockHandler`. `RecordPosSaleHandler` of the module `stock`
-/// decides whose bottles such a sale takes.
+/// count. Begin with `UpdateStockHandler`. `RecordPosSaleHandler` of the module `stock` decides
+/// whose bottles such a sale takes.
 @ApplicationModule(allowedDependencies = {"catalogue", "stock"})
 @NullMarked
 package com.winemall.product.pos;

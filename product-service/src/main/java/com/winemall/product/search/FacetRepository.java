@@ -22,7 +22,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Counts the wines of a search for each choice of one filter (ADR 65).
+/// Counts the wines of a search for each choice of one filter (ADR 32).
 @Repository
 class FacetRepository {
 

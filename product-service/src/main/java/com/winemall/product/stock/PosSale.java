@@ -7,8 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// A sale at the point of sale. Takes units that have already left the shop out of those on hand,
-/// beginning with the weakest claim (ADR 88). The caller writes the ledger, and fills the
-/// backorders.
+/// beginning with the weakest claim. The caller writes the ledger, and fills the backorders.
+///
+/// The claims are, from the weakest: available stock, earmarks, unpromised units of open sales,
+/// unpaid orders, and paid orders that are still in the shop. Within an allocation, shares that are
+/// not ordered yet go before its unpaid orders. Any remainder is booked as found stock.
 final class PosSale {
 
     private final Stock stock;

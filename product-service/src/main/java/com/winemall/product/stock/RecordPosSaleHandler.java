@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Records that units have left the shop without an order. That has happened, so it is never
-/// rejected (ADR 88). A method that takes units returns empty if there is no such product.
+/// rejected. A method that takes units returns empty if there is no such product.
 @Component
 @Transactional
 public class RecordPosSaleHandler {

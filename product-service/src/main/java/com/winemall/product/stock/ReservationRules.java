@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// order in a sale such as a limited release, from the stock allotted to that sale.
 ///
 /// Not thread-safe. The decisions are made or validated under the stock's row locks, which prevents
-/// overselling (ADR 114).
+/// overselling (ADR 5).
 final class ReservationRules {
 
     private final Instant now;

@@ -166,7 +166,7 @@ final class SaleStock {
     /// Raises an open allotment's returned and written-off units to these totals, as far as no
     /// order has them. Units are written off before the backorders are filled, so that no order
     /// gets them. Those that the POS has just taken are written off at the cost of the weakest
-    /// claims, as if the POS had come second (ADR 88).
+    /// claims, as if the POS had come second.
     private void shrink(SaleId saleId, int returned, int writtenOff, @Nullable String reason) {
         var open = allotments.open(saleId);
         if (open == null) {

@@ -219,8 +219,8 @@ public final class StockBatch {
     }
 
     /// Adds units that the POS reports, such as those of a voided sale. They first undo the units
-    /// that were booked as found, so that voiding a mistyped sale does not add bottles (ADR 88).
-    /// The batch must have all claims to the product's units.
+    /// that were booked as found, so that voiding a mistyped sale does not add bottles. The batch
+    /// must have all claims to the product's units.
     ///
     /// @param found units that recent sales have booked as found, and that are not undone
     /// @param reference the stock movement reference, which the caller guarantees is new
@@ -253,7 +253,7 @@ public final class StockBatch {
     }
 
     /// Units from the point of sale go to short orders, and then back to the open sales that it
-    /// took units from. Staff could otherwise move a sale's bottles to the catalogue (ADR 123).
+    /// took units from. Staff could otherwise move a sale's bottles to the catalogue.
     private void restore(Stock stock, int units) {
         shortages.settle(stock);
         int restored = allotments.restore(stock, Math.min(units, stock.free()));

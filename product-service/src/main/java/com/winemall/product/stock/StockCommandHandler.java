@@ -30,7 +30,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Handles a poll of stock commands in one transaction. It first decides without locks, so that
-/// instances can sell the same wines in parallel, and falls back to locking (ADR 114).
+/// instances can sell the same wines in parallel, and falls back to locking (ADR 5).
 @Component
 @Transactional
 public class StockCommandHandler {

@@ -36,7 +36,7 @@ public interface StockRepository {
 
     void store(StockBatch batch);
 
-    /// Reads the stock of these products and the holds of these orders without locks (ADR 114).
+    /// Reads the stock of these products and the holds of these orders without locks (ADR 5).
     ///
     /// @return empty if the commands could affect other orders or a planned sale, and so need
     ///   [#load]

@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Saves and deletes the merchant's own terms, and has the search texts written again for the
-/// products whose names they concern (ADR 65).
+/// products whose names they concern (ADR 32).
 @Component
 @Transactional
 class ChangeTermsHandler {

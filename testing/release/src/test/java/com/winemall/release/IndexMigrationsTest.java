@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Migrations must not block orders while they build an index (ADR 117).
+/// Migrations must not block orders while they build an index.
 class IndexMigrationsTest {
 
     /// It runs on an empty database.

@@ -1,4 +1,4 @@
-/// The keys with which integrations call the API (ADR 89).
+/// The keys with which integrations call the API (ADR 47).
 @ApplicationModule(allowedDependencies = {"domain", "secret", "session", "token"})
 @NullMarked
 package com.winemall.user.apikey;

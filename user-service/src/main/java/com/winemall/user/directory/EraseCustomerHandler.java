@@ -21,7 +21,7 @@ import org.springframework.web.client.RestClientException;
 
 /// Deletes a customer's account on their behalf, unless they take part in a running sale. A
 /// deletion withdraws the customer's entries and cancels their orders, so staff could otherwise use
-/// it to remove a rival (ADR 123).
+/// it to remove a rival (ADR 92).
 @Component
 class EraseCustomerHandler {
 

@@ -14,7 +14,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Break-glass access for a locked-out administrator, who has opened a link from the database
-/// function `recover_administrator` (ADR 97).
+/// function `recover_administrator` (ADR 47).
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
 class RecoverAdministratorHandler {

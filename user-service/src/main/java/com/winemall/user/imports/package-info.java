@@ -1,4 +1,4 @@
-/// The import of the merchant's customers from a file (ADR 66).
+/// The import of the merchant's customers from a file.
 @ApplicationModule(allowedDependencies = {"consent", "group", "domain", "password"})
 @NullMarked
 package com.winemall.user.imports;

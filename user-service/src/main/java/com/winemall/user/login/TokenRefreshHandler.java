@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Issues new tokens for refresh tokens. Any number of refreshes share one transaction (ADR 77).
+/// Issues new tokens for refresh tokens. Any number of refreshes share one transaction (ADR 51).
 @Component
 class TokenRefreshHandler {
 

@@ -21,6 +21,9 @@ import org.springframework.stereotype.Component;
 /// Ends at their providers the links that users have deleted, alone or with their accounts. The
 /// requests are made in the background, so that a user can delete the account while a provider is
 /// down.
+///
+/// If a provider issued no refresh token, or it has expired, only the user can revoke the link, on
+/// the provider's pages.
 @Component
 class UnlinkJob extends LeasedJob<UnlinkJob.Unlink> {
 

@@ -11,7 +11,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Closes the ways into the shop that an intruder may have opened with an administrator's account
-/// (ADR 97). The shop cannot tell a recovery from a routine change, so each new password, reset of
+/// (ADR 47). The shop cannot tell a recovery from a routine change, so each new password, reset of
 /// two-factor authentication and loss of the role counts as one.
 @Component
 @Transactional(propagation = Propagation.MANDATORY)

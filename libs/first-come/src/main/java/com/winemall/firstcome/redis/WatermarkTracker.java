@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
 /// Tracks the event-time watermark of each gateway, so that a lottery is drawn only after all its
-/// entries have arrived (ADR 53). Each gateway reports its [Watermark] with every batch, and at
+/// entries have arrived (ADR 21). Each gateway reports its [Watermark] with every batch, and at
 /// least once a second.
 ///
 /// Both methods throw Spring's `DataAccessException` if Redis does not respond. This class is

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.springframework.web.context.request.RequestContextHolder;
 
 /// Reports the orders and customers that a write by staff or an API key concerns, so that ballots
-/// can publish it (ADR 123). [StaffInvolvementInterceptor] reports those that the route names. For
+/// can publish it (ADR 92). [StaffInvolvementInterceptor] reports those that the route names. For
 /// any others, call [#report] in the transaction of the write, or else [#reportAhead] before it.
 public class StaffInvolvement {
 

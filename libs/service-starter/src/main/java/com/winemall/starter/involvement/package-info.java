@@ -1,4 +1,4 @@
-/// Reports staff involvement in orders and customer accounts (ADR 123).
+/// Reports staff involvement in orders and customer accounts (ADR 92).
 @NullMarked
 package com.winemall.starter.involvement;
 

@@ -31,9 +31,11 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Runs each [PollingJob] while the job's condition holds (ADR 106). One statement checks the
-/// conditions of all jobs of the service, so a job without work costs no transaction and wakes no
-/// thread.
+/// Runs each [PollingJob] while the job's condition holds. One statement checks the conditions of
+/// all jobs of the service, so a job without work costs no transaction and wakes no thread.
+///
+/// Jobs poll instead of waiting for a notification. Every writer would have to send one, including
+/// an older version and an operator's SQL, and a lost one would leave an order half done.
 final class PollingJobScheduler implements SchedulingConfigurer {
 
     private static final Logger log = LoggerFactory.getLogger(PollingJobScheduler.class);

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.springframework.core.env.Environment;
 
-/// The number of consumers that an instance runs for a listener (ADR 115).
+/// The number of consumers that an instance runs for a listener (ADR 2).
 ///
 /// @param threads the consumers of each listener on the order path
 record ListenerConcurrency(int threads) {

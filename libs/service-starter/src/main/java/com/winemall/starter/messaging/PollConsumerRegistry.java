@@ -26,7 +26,7 @@ import org.springframework.kafka.listener.LoggingCommitCallback;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Runs the consumers of every [PollListener] and [RecordListener] of the service. Each consumer
-/// has its own thread and container, and shares the partitions as another instance would (ADR 115).
+/// has its own thread and container, and shares the partitions as another instance would (ADR 2).
 public final class PollConsumerRegistry implements SmartLifecycle {
 
     private static final Duration OFFSET_COMMIT_INTERVAL = Duration.ofSeconds(1);

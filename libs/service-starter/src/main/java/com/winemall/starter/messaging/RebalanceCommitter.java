@@ -16,7 +16,7 @@ import org.springframework.kafka.listener.ConsumerAwareRebalanceListener;
 ///
 /// A consumer keeps handling records during a cooperative rebalance, but its commits fail, and
 /// Spring retries only synchronous ones. Until its next record, a partition would then show a lag
-/// that does not exist, which defers every resend (ADR 108).
+/// that does not exist, which defers every resend (ADR 18).
 ///
 /// Not thread-safe: confined to the consumer thread.
 final class RebalanceCommitter

@@ -12,7 +12,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Deduplicates records by offset, so that replaying a topic has no side effects (ADR 70). Records
+/// Deduplicates records by offset, so that replaying a topic has no side effects (ADR 18). Records
 /// that the listener has already handled and replied to are skipped; records that it missed are
 /// delivered.
 ///

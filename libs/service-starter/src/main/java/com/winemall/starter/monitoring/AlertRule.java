@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A rule of `deploy/monitoring/alerts.yaml` that the shop evaluates itself, for installations
-/// without Prometheus (ADR 125). `AlertRuleTest` compares the two.
+/// without Prometheus (ADR 27). `AlertRuleTest` compares the two.
 ///
 /// @param critical whether Prometheus would page an operator, and the uptime check fails
 /// @param pendingFor the rule's `for`: how long the condition must hold before the alert fires

@@ -31,7 +31,7 @@ import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 
-/// Adds to each operation its roles, its problem codes and its examples (ADR 101). Tools find the
+/// Adds to each operation its roles, its problem codes and its examples (ADR 43). Tools find the
 /// first two in `x-roles` and `x-problem-codes`. They are repeated in the description, because that
 /// is all that Swagger UI and generated clients show.
 final class OperationDescriptionCustomizer implements OpenApiCustomizer {

@@ -25,7 +25,7 @@ import org.springframework.web.util.pattern.PathPatternParser;
 
 /// Role-based access control (RBAC). Turns the [RolesAllowed] or [PermitAll] of each controller
 /// method into a rule of the security filter, which decides before the request's body is read (ADR
-/// 101). A method without either annotation is denied by default.
+/// 43). A method without either annotation is denied by default.
 ///
 /// A role is the name of a [com.winemall.tokens.Role], `AUDITOR`, [#ANY_TOKEN] or [#SERVICE]. The
 /// last two stand alone. API keys lack the role `CUSTOMER`.

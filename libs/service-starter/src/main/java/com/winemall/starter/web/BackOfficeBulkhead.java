@@ -27,8 +27,11 @@ import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
 
 /// A bulkhead that limits staff, API keys and audits to less than half of the connection pool, so
-/// that their queries cannot starve checkout (ADR 117). Customers and background work bypass it,
-/// and so does the holder of a [QueryLock].
+/// that their queries cannot starve checkout. Customers and background work bypass it, and so does
+/// the holder of a [QueryLock].
+///
+/// It limits connections, not the server's CPU or disk. A second pool would need more server
+/// connections and its own failover handling.
 final class BackOfficeBulkhead extends DelegatingDataSource {
 
     private static final String OPEN_CONNECTIONS = BackOfficeBulkhead.class.getName();

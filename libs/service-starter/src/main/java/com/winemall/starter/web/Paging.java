@@ -42,7 +42,7 @@ public record Paging(
         return (long) page * size;
     }
 
-    /// Returns the number of items at which counting may stop (ADR 119). It moves with the page, so
+    /// Returns the number of items at which counting may stop (ADR 36). It moves with the page, so
     /// every page stays reachable. [PageOf] marks a total that equals it as a lower bound.
     public long countLimit() {
         return exactTotal ? Long.MAX_VALUE : offset() + COUNTED_AHEAD;

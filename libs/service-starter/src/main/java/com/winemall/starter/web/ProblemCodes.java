@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 
 /// Declares the [problems][Problem] that a controller method can return, besides those that every
 /// operation can have. The OpenAPI document lists them, and an integration test fails if it
-/// receives any other (ADR 101).
+/// receives any other (ADR 43).
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 public @interface ProblemCodes {

@@ -14,7 +14,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /// Archives old finished sagas to keep `saga`, `saga_order` and `saga_log` bounded. Each leaves one
-/// row in `archived_saga`, from which it is restored if a message for its order arrives (ADR 70).
+/// row in `archived_saga`, from which it is restored if a message for its order arrives (ADR 18).
 @Repository
 class SagaArchiveRepository implements RetentionPolicyProvider {
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Finds paid orders without VAT whose destination is inside the shop's VAT area (ADR 121). Staff
+/// Finds paid orders without VAT whose destination is inside the shop's VAT area (ADR 104). Staff
 /// can rebook them until they are shipped. Later, only the accountant can, from the VAT report.
 @Component
 class ExportAudit implements ComputedInvariant {

@@ -10,7 +10,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /// Records the last block of each account. A blocked customer cannot pay, so a ballot has to
-/// distinguish such a winner from one who let the order lapse (ADR 96). The orders of unconfirmed
+/// distinguish such a winner from one who let the order lapse (ADR 92). The orders of unconfirmed
 /// customers with a blocked account's mailbox are held for staff (ADR 113).
 @Component
 class AccountBlockRepository implements BlockedMailboxLookup {

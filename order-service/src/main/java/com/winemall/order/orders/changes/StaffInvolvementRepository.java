@@ -14,7 +14,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /// Stores the writes of staff and API keys in all services. The view `won_order` decides which of
-/// them mark a ballot's outcome (ADR 123). It locks no order.
+/// them mark a ballot's outcome (ADR 92). It locks no order.
 @Repository
 class StaffInvolvementRepository implements StaffInvolvement.Sink, RetentionPolicyProvider {
 

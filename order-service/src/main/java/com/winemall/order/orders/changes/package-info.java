@@ -1,5 +1,5 @@
 /// Which orders have changed since a cursor, and which member of staff or API key has changed them
-/// (ADR 89).
+/// (ADR 36).
 @NamedInterface("changes")
 @NullMarked
 package com.winemall.order.orders.changes;

@@ -1,5 +1,5 @@
 /// The domain model of orders and payments. It is plain Java, with the time and new IDs passed in.
-/// Its packages are layers (ADR 109). Start with `LockedOrder` in `rules`, the top layer.
+/// Its packages are layers (ADR 13). Start with `LockedOrder` in `rules`, the top layer.
 @NullMarked
 package com.winemall.order.orders.core;
 

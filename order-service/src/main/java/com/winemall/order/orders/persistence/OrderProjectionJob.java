@@ -11,7 +11,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /// Keeps the read models `ordered_title` and `customer_spending` up to date. It follows the change
-/// feed, so a checkout never waits for it (ADR 119).
+/// feed, so a checkout never waits for it (ADR 36).
 @Component
 class OrderProjectionJob implements PollingJob {
 

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The SQL conditions of the order search. Indexes only supply candidates, which [#matches]
-/// rechecks (ADR 119).
+/// rechecks (ADR 36).
 final class OrderSearchSql {
 
     /// The search indexes leave these orders out, so that a checkout does not write to them.

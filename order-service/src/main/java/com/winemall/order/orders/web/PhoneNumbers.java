@@ -3,7 +3,10 @@ package com.winemall.order.orders.web;
 import com.google.i18n.phonenumbers.NumberParseException;
 import com.google.i18n.phonenumbers.PhoneNumberUtil;
 
-/// Checks phone numbers with libphonenumber (ADR 100).
+/// Checks phone numbers with libphonenumber.
+///
+/// Numbers are checked only on input, never when they are read, so an order can still ship after a
+/// format has changed. A new range of numbers needs an update of the library.
 final class PhoneNumbers {
 
     private PhoneNumbers() {}

@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 
 /// Runs garbage collection on a nearly full heap shortly before a release opens. Arriving visitors
 /// fill the old generation, and the entries would otherwise trigger its collection, which stops the
-/// process for up to a second (ADR 51).
+/// process for up to a second.
 @Component
 class HeapPreparationJob {
 

@@ -54,7 +54,7 @@ class BallotInvariants {
 
     /// It reads the published lines themselves, as a verifier does. An order whose units are being
     /// released is not published yet, and other rules find it if they never arrive. A lapse or an
-    /// unmarked payment must not follow staff involvement (ADR 123).
+    /// unmarked payment must not follow staff involvement (ADR 92).
     @Bean
     Invariant ballotOutcomesMatchOrders() {
         return new Invariant(

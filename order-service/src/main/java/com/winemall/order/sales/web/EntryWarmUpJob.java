@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Runs the code of an admission once before the first release of this instance, and stores
 /// nothing. All customers would otherwise wait while the first batch loads classes, links lambdas
-/// and builds serializers (ADR 51).
+/// and builds serializers.
 @Component
 public class EntryWarmUpJob {
 

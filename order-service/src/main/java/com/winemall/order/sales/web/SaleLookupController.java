@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.springframework.web.bind.annotation.RestController;
 
 /// Provides notification-service with a sale's details for reminders, announcements and webhooks
-/// (ADR 67), and user-service with the sales that a customer takes part in (ADR 123). These paths
+/// (ADR 11), and user-service with the sales that a customer takes part in (ADR 92). These paths
 /// have no route from outside, and they also respond in a shop that shows its sales only to adults.
 @RestController
 class SaleLookupController implements SaleLookupApi {

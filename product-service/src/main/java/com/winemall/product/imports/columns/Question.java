@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// One decision about the reading of a column, which holds for all its rows (ADR 84).
+/// One decision about the reading of a column, which holds for all its rows (ADR 63).
 ///
 /// @param id the question ID, which is the same in each file with this column or word, so that
 ///   answers can be remembered

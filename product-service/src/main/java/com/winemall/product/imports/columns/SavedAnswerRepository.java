@@ -5,7 +5,7 @@ import java.util.Map;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Saves the merchant's answers for later lists with the same titles (ADR 84).
+/// Saves the merchant's answers for later lists with the same titles (ADR 63).
 @Component
 class SavedAnswerRepository {
 

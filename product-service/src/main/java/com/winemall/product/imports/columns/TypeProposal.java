@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The type that an appellation, a colour word or a grape suggests (ADR 102).
+/// The type that an appellation, a colour word or a grape suggests.
 ///
 /// @param phrase the deciding phrase, as `appellations.txt` or `types.txt` spells it
 record TypeProposal(WineType type, String phrase) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A list of wines whose columns are chosen. It gives each column one reading, and converts each
-/// row by it to a [SheetRow] (ADR 84).
+/// row by it to a [SheetRow] (ADR 63).
 public final class WineList {
 
     /// Shopify writes all other fields only into the first row of a product with several variants.

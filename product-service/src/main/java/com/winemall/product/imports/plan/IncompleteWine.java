@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A draft from a row that lacks something which every wine needs (ADR 102). It is no product yet,
+/// A draft from a row that lacks something which every wine needs (ADR 63). It is no product yet,
 /// so nothing can list or sell it.
 ///
 /// @param importId the import ID, or null if that import is no longer retained

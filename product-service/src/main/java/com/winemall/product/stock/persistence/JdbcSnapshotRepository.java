@@ -24,11 +24,11 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcOperations;
 import org.springframework.stereotype.Repository;
 
-/// Optimistic concurrency control for stock commands (ADR 114). A row's `xmin` serves as its
+/// Optimistic concurrency control for stock commands (ADR 5). A row's `xmin` serves as its
 /// revision, because PostgreSQL changes it with every update.
 ///
 /// The subselects in `unnest` hide the arrays' lengths from the planner, so that PostgreSQL reuses
-/// the generic plans (ADR 115). The lateral joins keep those plans on the primary keys.
+/// the generic plans (ADR 6). The lateral joins keep those plans on the primary keys.
 @Repository
 class JdbcSnapshotRepository {
 

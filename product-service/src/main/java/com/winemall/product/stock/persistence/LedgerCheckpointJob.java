@@ -7,6 +7,8 @@ import org.springframework.stereotype.Component;
 
 /// Advances `stock_ledger_checkpoint`, so that a ledger's totals are read from its latest movements
 /// only. Totals are right however far this job lags, and it does not lock the stock.
+///
+/// After editing a wine's movements manually, delete its checkpoint.
 @Component
 class LedgerCheckpointJob implements PollingJob {
 

@@ -13,7 +13,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /// The statement that writes a batch's holds, counters and movements: all of them or none. The
 /// stock must be locked before it starts. The subselect in `unnest` lets PostgreSQL reuse the
-/// generic plan (ADR 115).
+/// generic plan (ADR 6).
 final class StockBatchStatement {
 
     private static final String SQL =

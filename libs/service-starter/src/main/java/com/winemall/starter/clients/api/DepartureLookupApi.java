@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.service.annotation.PostExchange;
 
 /// Internal order-service API that reports which units had left the shop at the time of a
-/// stocktake, because the corresponding messages may still be in flight (ADR 88).
+/// stocktake, because the corresponding messages may still be in flight.
 @ReadTimeout(seconds = 4)
 public interface DepartureLookupApi {
 

@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Detects that the database address points to a different server, and closes the connections to
-/// the old one (ADR 81). A timeout only triggers a reconnect, so statements on a slow server are
+/// the old one (ADR 80). A timeout only triggers a reconnect, so statements on a slow server are
 /// not aborted.
 final class FailoverWatcher extends Worker {
 

@@ -4,7 +4,7 @@ import java.util.function.Supplier;
 
 /// A reentrant lock to use instead of `synchronized` where a request may query the database while
 /// holding it. The holder bypasses the back-office bulkhead, because customers and background work
-/// would otherwise wait with it for a permit (priority inversion, ADR 117).
+/// would otherwise wait with it for a permit (priority inversion).
 public final class QueryLock {
 
     private static final ScopedValue<QueryLock> HELD = ScopedValue.newInstance();

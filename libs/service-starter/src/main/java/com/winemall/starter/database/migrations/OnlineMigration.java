@@ -10,7 +10,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /// Runs migrations so that they can use `create index concurrently`, which does not block writes
-/// but cannot run in a transaction (ADR 117).
+/// but cannot run in a transaction.
+///
+/// An index build waits for older transactions, such as a running `pg_dump`, and so delays the
+/// upgrade. An interrupted build leaves an invalid index, so each script first drops its index.
 public final class OnlineMigration {
 
     /// Flyway's default lock keeps a transaction open, for which an index build would wait forever.

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A low watermark that distinguishes a slow reply from a lost one (ADR 108). No message that was
+/// A low watermark that distinguishes a slow reply from a lost one (ADR 18). No message that was
 /// sent before the watermark is still in flight, and neither is its reply. A resend timer therefore
 /// compares its due times with the watermark instead of the clock.
 ///

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /// The units of an order that are no longer in the shop, because they were handed over or written
-/// off. A count of the stock is compared with them (ADR 88).
+/// off. A count of the stock is compared with them.
 public record DepartedUnits(Order order, List<Adjustment> adjustments) {
 
     /// Returns the units of each wine of the order, or nothing if they may have changed after this

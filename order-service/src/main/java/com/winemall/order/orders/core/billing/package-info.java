@@ -1,5 +1,5 @@
 /// What an order, or a box of orders, owes after each change (ADR 82), and the adjustments that
-/// record those changes (ADR 31).
+/// record those changes.
 @NamedInterface("billing")
 @NullMarked
 package com.winemall.order.orders.core.billing;

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The grace period that an order gets if a payment is in progress at its deadline (ADR 110).
+/// The grace period that an order gets if a payment is in progress at its deadline (ADR 14).
 public final class GracePeriod {
 
     public static final Duration LENGTH = Duration.ofMinutes(3);

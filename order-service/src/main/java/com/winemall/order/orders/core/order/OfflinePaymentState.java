@@ -74,7 +74,7 @@ public final class OfflinePaymentState {
     }
 
     /// Returns whether the order was paid once, and staff have withdrawn that payment. Its stock
-    /// stays committed whatever its status is, because the saga cannot undo a commit (ADR 98).
+    /// stays committed whatever its status is, because the saga cannot undo a commit (ADR 87).
     public boolean isReopened() {
         return state.isReopened;
     }

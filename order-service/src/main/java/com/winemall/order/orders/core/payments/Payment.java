@@ -142,7 +142,7 @@ public record Payment(
         return status == other.status && attempt == other.attempt;
     }
 
-    /// Keeps the lease, which doubles as the first timeout of the wait for the saga (ADR 118).
+    /// Keeps the lease, which doubles as the first timeout of the wait for the saga (ADR 6).
     ///
     /// @param providerReference the provider's payment ID; null if it has none
     /// @param captureTime the capture time; null if the payment is only authorised

@@ -7,7 +7,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The merchant's settings under which an order was placed. Later changes do not apply to it,
-/// except that its VAT is fixed only by its payment (ADR 121).
+/// except that its VAT is fixed only by its payment (ADR 104).
 ///
 /// @param delivery the rate of the order's zone. An order without an address has that of the shop's
 ///   own country, because the customer may choose delivery later.

@@ -23,7 +23,7 @@ public record VatRate(@Nullable String zone, @Nullable BigDecimal percent, boole
 
     /// @param zone the delivery zone; null if the shop does not deliver to the destination
     /// @param isInVatArea whether the destination is inside the shop's VAT area, where nothing is
-    ///   an export (ADR 121)
+    ///   an export (ADR 104)
     /// @param day the day of the payment, in the shop's time zone
     public static VatRate in(
             @Nullable DeliveryZone zone, boolean isInVatArea, Vat shop, LocalDate day) {

@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Combined shipping: sends several of a customer's orders in one box, with one delivery charge and
-/// one packing slip (ADR 60). Each order keeps its own payment, refunds and saga. Shipping steps
+/// one packing slip (ADR 82). Each order keeps its own payment, refunds and saga. Shipping steps
 /// apply atomically to the whole box, and a lone order is a box of one.
 ///
 /// Not thread-safe. Use it only in the transaction that holds the order lock.

@@ -11,7 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 
-/// Reverses an offline payment that was recorded by mistake (ADR 98). The order reverts to unpaid
+/// Reverses an offline payment that was recorded by mistake (ADR 87). The order reverts to unpaid
 /// if nothing depends on the payment yet. Otherwise it keeps its status, and the sale is reversed
 /// only in the accounts until the money arrives.
 ///

@@ -74,7 +74,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
     }
 
     /// Keeps an overdue order open until staff have decided about the bank transfer that is matched
-    /// to it (ADR 123). Each extension doubles the time to pay, but adds at most a day. An order
+    /// to it (ADR 105). Each extension doubles the time to pay, but adds at most a day. An order
     /// gets only one extension for transfers that do not cover it.
     ///
     /// @return whether the deadline moves, which it does when product-service has replied; false

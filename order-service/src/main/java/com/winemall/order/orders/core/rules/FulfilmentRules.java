@@ -93,7 +93,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
             return new Outcome.NoAddress();
         }
         // Staff save the same address to rebook an order that was wrongly booked as an export (ADR
-        // 121).
+        // 104).
         if (requested.equals(order.fulfilment())
                 && !(byStaff && changesTaxOfPaidOrder(requested))) {
             return new Outcome.Done(order);

@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.List;
 
 /// Protects a payment that is in progress at the deadline: first with the order's grace period, and
-/// then with a final lookup at the provider (ADR 110).
+/// then with a final lookup at the provider (ADR 14).
 record GraceRules(Order order, OrderBatch batch) {
 
     /// Longer than the storefront takes to report again that a payment is still waiting.

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the payment request in sync with the order (ADR 99). [OrderBatch#finish] detects changes
+/// Keeps the payment request in sync with the order (ADR 11). [OrderBatch#finish] detects changes
 /// to the amount or deadline, so other rules need not report them.
 ///
 /// Not thread-safe. Use it only in the transaction that holds the order lock.

@@ -154,7 +154,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     }
 
     /// Rejects a charge above what the customer was shown. The total of an order in a combined
-    /// shipment can rise without any action by the customer (ADR 60).
+    /// shipment can rise without any action by the customer (ADR 82).
     public static Optional<Rejection> totalIncreaseRejection(
             Order order, @Nullable Long expectedTotal) {
         return expectedTotal != null && order.total() > expectedTotal

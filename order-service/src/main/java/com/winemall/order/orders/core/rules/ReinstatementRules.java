@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Reinstates an order whose payment arrived after the deadline (ADR 98). Ended states are
+/// Reinstates an order whose payment arrived after the deadline (ADR 87). Ended states are
 /// terminal, so the payment moves to a new order with the same wines and prices. Its saga reserves
 /// only generally available stock, and redeems the coupon again.
 ///

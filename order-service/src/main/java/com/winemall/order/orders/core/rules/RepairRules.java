@@ -16,7 +16,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Reconciles an inconsistent order with the provider's payment record, once an operator has
-/// decided to keep or end it (ADR 69).
+/// decided to keep or end it (ADR 15).
 ///
 /// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record RepairRules(Order order, OrderBatch batch) {

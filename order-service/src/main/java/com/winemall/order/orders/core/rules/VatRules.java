@@ -13,8 +13,8 @@ import java.time.LocalDate;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Applies the VAT of an order's destination (ADR 104) on the day of its payment (ADR 121). Prices
-/// include VAT, so the order total does not change.
+/// Applies the VAT of an order's destination (ADR 104) on the day of its payment. Prices include
+/// VAT, so the order total does not change.
 record VatRules(Order order, OrderBatch batch) {
 
     /// Gives the order the rate of a payment that is booked now. Call it only until its payment is

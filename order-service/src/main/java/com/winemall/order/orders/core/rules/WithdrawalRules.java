@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The rules for withdrawals, which are recorded from payment onwards (ADR 122). An order that is
-/// still in the shop is held for staff. Otherwise the customer is refunded when staff receive the
-/// bottles, or earlier if staff choose. Each bottle is refunded and restocked only once.
+/// The rules for withdrawals, which are recorded from payment onwards. An order that is still in
+/// the shop is held for staff. Otherwise the customer is refunded when staff receive the bottles,
+/// or earlier if staff choose. Each bottle is refunded and restocked only once.
 ///
 /// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record WithdrawalRules(Order order, OrderBatch batch) {

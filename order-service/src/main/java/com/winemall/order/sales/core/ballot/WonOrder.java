@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param refundedOnRequest the units refunded at the customer's request
 /// @param unitsKept the units that product-service has not released from the order
 /// @param isStaffInvolved whether staff or an API key touched the order, its money or its
-///   customer's account before the outcome (ADR 123)
+///   customer's account before the outcome (ADR 92)
 /// @param outcomeAt when its payment started, or when it ended unpaid
 /// @param payableUntil its last payment deadline
 public record WonOrder(

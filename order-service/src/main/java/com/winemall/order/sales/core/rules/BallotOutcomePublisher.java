@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Publishes what becomes of each bottle of a ballot (ADR 96). It compares the wines, the lots and
+/// Publishes what becomes of each bottle of a ballot (ADR 92). It compares the wines, the lots and
 /// their orders with what the file has said so far, and writes a line for each difference. No rule
 /// of orders or sales therefore has to remember to report what it does.
 final class BallotOutcomePublisher {
@@ -206,7 +206,7 @@ final class BallotOutcomePublisher {
     }
 
     /// An expiry is an ordinary lapse only if staff had no part in it, whatever they intended (ADR
-    /// 123). A block is a lasting state, so it counts however long ago it began.
+    /// 92). A block is a lasting state, so it counts however long ago it began.
     private BallotOutcome expiryOf(BallotLot lot, WonOrder order, int units) {
         if (records.wasBlockedSince(lot.customerId(), order.placedAt())) {
             return By.SHOP.cancelled(units, "ACCOUNT_BLOCKED");

@@ -26,6 +26,10 @@ import org.jspecify.annotations.Nullable;
 /// Takes a ballot from the closing of its list to its end (ADR 92). Each transaction handles one
 /// page and stores where it has stopped, so that any instance can go on after a crash. It also
 /// brings the published outcomes up to date, whether or not a step is due.
+///
+/// A holiday moves neither the entry deadline nor the draw, because the beacon round was announced.
+/// All entries are sorted again for each batch of lots, so millions of entries would need a table
+/// for their scores.
 public final class LockedBallot {
 
     private static final Cursor START = Ballot.NEW.cursor();

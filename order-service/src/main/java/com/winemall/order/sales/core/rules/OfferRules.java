@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// The merchant's commands to all items of an offer, which keep their shared terms equal (ADR 91).
+/// The merchant's commands to all items of an offer, which keep their shared terms equal (ADR 55).
 /// An item can reject a command after an earlier one has changed, so the caller rolls back after a
 /// rejection.
 public record OfferRules(LockedOffer offer) {

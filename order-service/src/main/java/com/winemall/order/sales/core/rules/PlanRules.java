@@ -6,7 +6,7 @@ import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.core.sale.Shrinkage;
 import java.util.Optional;
 
-/// Changes the plan of a sale, and writes off its broken units (ADR 58).
+/// Changes the plan of a sale, and writes off its broken units (ADR 20).
 public record PlanRules(LockedSale sale) {
 
     /// Changes the plan. Once the allotment is requested, the wine and the price stay. A larger

@@ -3,7 +3,7 @@ package com.winemall.order.sales.core.rules;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentSoldAtPos;
 import com.winemall.contracts.reply.AllotmentReply.EarmarkSoldAtPos;
 
-/// Makes a sale follow what the POS has sold of its units (ADR 88).
+/// Makes a sale follow what the POS has sold of its units.
 record PosSaleRules(LockedSale sale) {
 
     /// A planned sale becomes smaller. If its list does not allow that, it waits for new units.

@@ -3,7 +3,7 @@ package com.winemall.order.sales.core.sale;
 import java.time.Instant;
 import java.util.Optional;
 
-/// A public source of randomness that the shop cannot foresee (ADR 93).
+/// A public source of randomness that the shop cannot foresee (ADR 92).
 public interface Beacon {
 
     /// Names the first round at or after this time, without a call. Returns empty in a shop that

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The wines that are sold together, on one page and in one order. Each is a [Sale] of its own, and
-/// all have the same kind, name, times and safeguards (ADR 91).
+/// all have the same kind, name, times and safeguards (ADR 55).
 ///
 /// @param items the items, in the order set by the merchant
 public record Offer(List<Sale> items) {

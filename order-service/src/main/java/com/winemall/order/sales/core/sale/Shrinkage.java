@@ -3,7 +3,7 @@ package com.winemall.order.sales.core.sale;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The units that have left a sale since it got its allotment (ADR 58). The plan's quantity is
+/// The units that have left a sale since it got its allotment (ADR 20). The plan's quantity is
 /// without them, and the quantities in messages of product-service include them.
 ///
 /// @param returned the units returned to stock
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param reason the reason for the latest write-off
 /// @param writtenOffAt when these were written off; null if that is not known
 /// @param confirmed whether product-service has taken all these units out of the allotment
-/// @param taken the units sold at the point of sale (ADR 88)
+/// @param taken the units sold at the point of sale
 /// @param shortfall the further units sold at the point of sale that the plan's quantity still
 ///   includes
 public record Shrinkage(
