@@ -1,7 +1,6 @@
 package com.winemall.order.orders.persistence;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTable.column;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.DisputeRepository;
@@ -9,8 +8,6 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.refunds.OrderDispute;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlTable;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -24,19 +21,10 @@ import org.springframework.stereotype.Repository;
 class JdbcDisputeRepository implements DisputeRepository {
 
     private static final SqlTable<OrderDispute> TABLE =
-            new SqlTable<>(
+            SqlTable.of(
                     "dispute",
                     "order_id, id",
-                    List.of(
-                            column("order_id", "uuid", OrderDispute::orderId),
-                            column("id", "text", it -> it.dispute().id()),
-                            column("status", "text", it -> it.dispute().status()),
-                            column("amount", "bigint", it -> it.dispute().amount()),
-                            column("reason", "text", it -> it.dispute().reason()),
-                            column("respond_by", "timestamptz", it -> it.dispute().respondBy()),
-                            column("opened_at", "timestamptz", it -> it.dispute().openedAt()),
-                            column("refundable", "boolean", it -> it.dispute().refundable()),
-                            column("decided_by", "text", OrderDispute::decidedBy)));
+                    RecordMapper.of(OrderDispute.class).flatten(Dispute.class));
 
     /// The open disputes, or all of one order.
     private static final String LISTED =
@@ -50,11 +38,9 @@ class JdbcDisputeRepository implements DisputeRepository {
 
     @Override
     public List<OrderDispute> of(Set<OrderId> orders) {
-        return jdbc.sql(
-                        "select %s from dispute where order_id = any(:ids::uuid[])"
-                                .formatted(TABLE.names()))
+        return jdbc.sql(TABLE.select() + "where order_id = any(:ids::uuid[])")
                 .param("ids", texts(orders, OrderId::value))
-                .query(JdbcDisputeRepository::row)
+                .query(TABLE)
                 .list();
     }
 
@@ -85,7 +71,7 @@ offset :offset limit :size
                 .param("order", order)
                 .param("offset", offset)
                 .param("size", size)
-                .query(JdbcDisputeRepository::row)
+                .query(TABLE)
                 .list()
                 .stream()
                 .map(it -> new OfOrder(it.orderId(), it.dispute()))
@@ -98,12 +84,5 @@ offset :offset limit :size
                 .param("order", order)
                 .query(Long.class)
                 .single();
-    }
-
-    private static OrderDispute row(ResultSet row, int number) throws SQLException {
-        return new OrderDispute(
-                new OrderId(row.getObject("order_id", UUID.class)),
-                RecordMapper.read(row, Dispute.class),
-                row.getString("decided_by"));
     }
 }

@@ -39,6 +39,8 @@ import org.springframework.stereotype.Repository;
 @Repository
 class JdbcOrderRepository implements OrderRepository {
 
+    private static final SqlTable<Payment> PAYMENTS = JdbcPaymentRepository.TABLE;
+
     private static final String INSERT = OrderRowMapper.PLACED.insert();
     private static final Update UPDATE_ALL = Update.of(OrderRowMapper.CHANGED);
     private static final Update UPDATE_PROGRESS = Update.of(OrderRowMapper.PROGRESSED);
@@ -111,7 +113,7 @@ class JdbcOrderRepository implements OrderRepository {
         statement.getMoreResults();
         List<Order> orders = readResult(statement, OrderRowMapper::order);
         statement.getMoreResults();
-        List<Payment> payments = readResult(statement, PaymentRowMapper::payment);
+        List<Payment> payments = readResult(statement, PAYMENTS);
         var ids = orders.stream().map(Order::id).collect(Collectors.toSet());
         return new Locked(
                 orders, wanted -> ids.containsAll(wanted) ? payments : lockPayments(wanted));
@@ -130,7 +132,7 @@ class JdbcOrderRepository implements OrderRepository {
 
     private static String lockPaymentsSql(String orderIds) {
         return "select %s from payment where order_id = any(%s) order by order_id for update"
-                .formatted(PaymentRowMapper.COLUMNS, orderIds);
+                .formatted(PAYMENTS.names(), orderIds);
     }
 
     @Override
@@ -175,7 +177,7 @@ class JdbcOrderRepository implements OrderRepository {
     public List<Payment> lockPayments(Set<OrderId> ids) {
         return jdbc.sql(lockPaymentsSql(":ids::uuid[]"))
                 .param("ids", texts(ids, OrderId::value))
-                .query(PaymentRowMapper::payment)
+                .query(PAYMENTS)
                 .list();
     }
 
@@ -184,13 +186,13 @@ class JdbcOrderRepository implements OrderRepository {
         var update =
                 orders.stream().anyMatch(Order::hasChangedDetails) ? UPDATE_ALL : UPDATE_PROGRESS;
         if (orders.isEmpty()) {
-            PaymentRowMapper.TABLE.store(jdbc, payments);
+            PAYMENTS.store(jdbc, payments);
         } else if (payments.isEmpty()) {
             jdbc.sql(update.sql()).params(update.table().parameters(orders)).update();
         } else {
             jdbc.sql(update.sqlWithPayments())
                     .params(update.table().parameters(orders))
-                    .params(PaymentRowMapper.TABLE.parameters(payments))
+                    .params(PAYMENTS.parameters(payments))
                     .update();
         }
     }
@@ -390,8 +392,7 @@ class JdbcOrderRepository implements OrderRepository {
 
         static Update of(SqlTable<Order> table) {
             var sql = table.update() + AMONG_IDS;
-            return new Update(
-                    table, sql, "with orders as (" + sql + ") " + PaymentRowMapper.TABLE.upsert());
+            return new Update(table, sql, "with orders as (" + sql + ") " + PAYMENTS.upsert());
         }
     }
 }

@@ -1,6 +1,5 @@
 package com.winemall.order.orders.persistence;
 
-import static com.winemall.order.orders.persistence.PaymentRowMapper.COLUMNS;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
@@ -9,6 +8,7 @@ import com.winemall.order.orders.PaymentRepository;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.starter.database.jdbc.RecordMapper;
+import com.winemall.starter.database.jdbc.SqlTable;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +20,8 @@ import org.springframework.stereotype.Repository;
 /// Payments in PostgreSQL, one statement for a whole batch.
 @Repository
 class JdbcPaymentRepository implements PaymentRepository {
+
+    static final SqlTable<Payment> TABLE = SqlTable.of("payment", "order_id", Payment.class);
 
     private final JdbcClient jdbc;
 
@@ -45,7 +47,7 @@ where order_id = :order and attempt = :attempt and status = 'AUTHORIZING'
     @Override
     public Map<OrderId, Payment> of(Set<OrderId> orders) {
         return byOrder(
-                jdbc.sql("select " + COLUMNS + " from payment where order_id = any(:ids::uuid[])")
+                jdbc.sql(TABLE.select() + "where order_id = any(:ids::uuid[])")
                         .param("ids", texts(orders, OrderId::value)));
     }
 
@@ -64,11 +66,11 @@ where order_id = :order and attempt = :attempt and status = 'AUTHORIZING'
                             for update skip locked))
                         returning %s
                         """
-                                .formatted(COLUMNS))
+                                .formatted(TABLE.names()))
                 .param("now", utc(now))
                 .param("until", utc(until))
                 .param("max", max)
-                .query(PaymentRowMapper::payment)
+                .query(TABLE)
                 .list();
     }
 
@@ -81,7 +83,7 @@ where order_id = :order and attempt = :attempt and status = 'AUTHORIZING'
                                 from payment
                                 where updated_at >= :from and updated_at < :until and amount > 0
                                 """
-                                        .formatted(COLUMNS))
+                                        .formatted(TABLE.names()))
                         .param("from", utc(from))
                         .param("until", utc(until)));
     }
@@ -129,7 +131,7 @@ select exists (select 1 from payment
     }
 
     private static Map<OrderId, Payment> byOrder(JdbcClient.StatementSpec statement) {
-        return statement.query(PaymentRowMapper::payment).list().stream()
+        return statement.query(TABLE).list().stream()
                 .collect(Collectors.toMap(Payment::orderId, payment -> payment));
     }
 }

@@ -1,7 +1,6 @@
 package com.winemall.order.orders.persistence;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTable.column;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
@@ -17,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -25,34 +23,11 @@ import org.springframework.stereotype.Repository;
 @Repository
 class JdbcRefundRepository implements RefundRepository {
 
-    private static final SqlTable<Refund> TABLE =
-            new SqlTable<>(
-                    "refund",
-                    "id",
-                    List.of(
-                            column("id", "uuid", Refund::id),
-                            column("order_id", "uuid", Refund::orderId),
-                            column("amount", "bigint", Refund::amount),
-                            column("state", "text", Refund::state),
-                            column("attempt", "integer", Refund::attempt),
-                            column("error", "text", Refund::error),
-                            column("settlement", "text", Refund::settlement),
-                            column("settled_by", "text", Refund::settledBy),
-                            column("requested_at", "timestamptz", Refund::requestedAt),
-                            column("since", "timestamptz", Refund::since),
-                            column("due_at", "timestamptz", Refund::dueAt)));
+    private static final SqlTable<Refund> TABLE = SqlTable.of("refund", "id", Refund.class);
 
     private static final SqlTable<ReturnedMoney> LEDGER =
-            new SqlTable<>(
-                    "returned_money",
-                    "order_id",
-                    List.of(
-                            column("at", "timestamptz", ReturnedMoney::at),
-                            column("order_id", "uuid", ReturnedMoney::orderId),
-                            column("kind", "text", ReturnedMoney::kind),
-                            column("amount", "bigint", ReturnedMoney::amount)));
+            SqlTable.of("returned_money", "order_id", ReturnedMoney.class);
     private static final String COLUMNS = TABLE.names();
-    private static final RowMapper<Refund> ROW = RecordMapper.of(Refund.class);
 
     /// This condition matches that of the partial index `refund_open`.
     private static final String OPEN =
@@ -73,7 +48,7 @@ class JdbcRefundRepository implements RefundRepository {
                         "select %s from refund where order_id = any(:ids::uuid[]) order by requested_at, id"
                                 .formatted(COLUMNS))
                 .param("ids", texts(orders, OrderId::value))
-                .query(ROW)
+                .query(TABLE)
                 .list();
     }
 
@@ -84,16 +59,14 @@ class JdbcRefundRepository implements RefundRepository {
 
     @Override
     public void addLedgerEntries(List<ReturnedMoney> entries) {
-        if (!entries.isEmpty()) {
-            jdbc.sql(LEDGER.insert()).params(LEDGER.parameters(entries)).update();
-        }
+        LEDGER.insert(jdbc, entries);
     }
 
     @Override
     public Optional<Refund> find(UUID id) {
         return jdbc.sql("select " + COLUMNS + " from refund where id = :id")
                 .param("id", id)
-                .query(ROW)
+                .query(TABLE)
                 .optional();
     }
 
@@ -129,7 +102,7 @@ returning %s
                 .param("now", utc(now))
                 .param("until", utc(until))
                 .param("max", max)
-                .query(ROW)
+                .query(TABLE)
                 .list();
     }
 
@@ -141,7 +114,7 @@ returning %s
                 .param("state", state == null ? null : state.name())
                 .param("offset", offset)
                 .param("size", size)
-                .query(ROW)
+                .query(TABLE)
                 .list();
     }
 

@@ -1,19 +1,16 @@
 package com.winemall.order.orders.persistence;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTable.column;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.WithdrawalRepository;
 import com.winemall.order.orders.core.refunds.Withdrawal;
-import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -22,31 +19,15 @@ import org.springframework.stereotype.Repository;
 class JdbcWithdrawalRepository implements WithdrawalRepository {
 
     private static final SqlTable<Withdrawal> TABLE =
-            new SqlTable<>(
-                    "withdrawal",
-                    "id",
-                    List.of(
-                            column("id", "uuid", Withdrawal::id),
-                            column("order_id", "uuid", Withdrawal::orderId),
-                            column("product_id", "uuid", Withdrawal::productId),
-                            column("name", "text", Withdrawal::name),
-                            column("quantity", "integer", Withdrawal::quantity),
-                            column("status", "text", Withdrawal::status),
-                            column("requested_at", "timestamptz", Withdrawal::requestedAt),
-                            column("settled_at", "timestamptz", Withdrawal::settledAt),
-                            column("refunded_in_advance", "boolean", Withdrawal::refundedInAdvance),
-                            column("deduction", "bigint", Withdrawal::deduction),
-                            column("reason", "text", Withdrawal::reason),
-                            column("late", "boolean", Withdrawal::late)));
+            SqlTable.of("withdrawal", "id", Withdrawal.class);
 
-    private static final String SELECT = "select " + TABLE.names() + " from withdrawal ";
+    private static final String SELECT = TABLE.select();
     private static final String DISPATCHED =
             """
             exists (select from customer_order
                     where customer_order.id = withdrawal.order_id
                       and customer_order.status in ('SHIPPING', 'DELIVERED', 'COLLECTED'))
             """;
-    private static final RowMapper<Withdrawal> ROW = RecordMapper.of(Withdrawal.class);
 
     private final JdbcClient jdbc;
 
@@ -59,7 +40,7 @@ class JdbcWithdrawalRepository implements WithdrawalRepository {
     public List<Withdrawal> of(Set<OrderId> orders) {
         return jdbc.sql(SELECT + "where order_id = any(:ids::uuid[]) order by requested_at, id")
                 .param("ids", texts(orders, OrderId::value))
-                .query(ROW)
+                .query(TABLE)
                 .list();
     }
 
@@ -70,7 +51,7 @@ class JdbcWithdrawalRepository implements WithdrawalRepository {
 
     @Override
     public Optional<Withdrawal> find(UUID id) {
-        return jdbc.sql(SELECT + "where id = :id").param("id", id).query(ROW).optional();
+        return jdbc.sql(SELECT + "where id = :id").param("id", id).query(TABLE).optional();
     }
 
     @Override
@@ -82,7 +63,7 @@ class JdbcWithdrawalRepository implements WithdrawalRepository {
                 .param("after", after)
                 .param("offset", offset)
                 .param("size", size)
-                .query(ROW)
+                .query(TABLE)
                 .list();
     }
 

@@ -1,12 +1,10 @@
 package com.winemall.order.orders.persistence;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTable.column;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChildRepository;
 import com.winemall.order.orders.core.payments.PaymentExtension;
-import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlTable;
 import java.util.List;
 import java.util.Set;
@@ -18,18 +16,7 @@ import org.springframework.stereotype.Repository;
 class PaymentExtensionRepository implements OrderChildRepository<PaymentExtension> {
 
     private static final SqlTable<PaymentExtension> TABLE =
-            new SqlTable<>(
-                    "payment_extension",
-                    "order_id",
-                    List.of(
-                            column("order_id", "uuid", PaymentExtension::orderId),
-                            column("number", "integer", PaymentExtension::number),
-                            column("granted", "integer", PaymentExtension::granted),
-                            column("status", "text", PaymentExtension::status),
-                            column(
-                                    "payment_due_at",
-                                    "timestamptz",
-                                    PaymentExtension::paymentDueAt)));
+            SqlTable.of("payment_extension", "order_id", PaymentExtension.class);
 
     private final JdbcClient jdbc;
 
@@ -39,11 +26,9 @@ class PaymentExtensionRepository implements OrderChildRepository<PaymentExtensio
 
     @Override
     public List<PaymentExtension> of(Set<OrderId> orders) {
-        return jdbc.sql(
-                        "select %s from payment_extension where order_id = any(:ids::uuid[])"
-                                .formatted(TABLE.names()))
+        return jdbc.sql(TABLE.select() + "where order_id = any(:ids::uuid[])")
                 .param("ids", texts(orders, OrderId::value))
-                .query(RecordMapper.of(PaymentExtension.class))
+                .query(TABLE)
                 .list();
     }
 
