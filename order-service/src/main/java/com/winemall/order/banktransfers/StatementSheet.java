@@ -100,7 +100,8 @@ final class StatementSheet {
                                     """
                                     Verwendungszweck, 송금메모, 적요, Payment reference, Détail de l'écriture, Libellé opération,
                                     Libellé complet opération, Libellé, Motif, Label, Description, Omschrijving,
-                                    거래내용, 메모, 비고, Reference, Vorgang/Verwendungszweck, Mededelingen, VWZ1, Buchungstext\
+                                    거래내용, 메모, 비고, Reference, Vorgang/Verwendungszweck, Mededelingen, VWZ1, Buchungstext,
+                                    Details\
                                     """)),
                     ImportField.optional(
                             MORE_REMITTANCE,

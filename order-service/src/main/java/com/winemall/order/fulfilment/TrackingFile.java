@@ -42,7 +42,7 @@ final class TrackingFile {
                                     Sendungsreferenz, Kundenreferenz, Referenznummer, Bestellnummer, Referenz,
                                     Shipment reference, Shipper reference, Shipper's reference, Customer reference,
                                     ReferenceExpedition, Référence de l'expédition, Référence expéditeur, Référence commande,
-                                    Référence de commande, Numéro de commande, N° de commande, Reference, id\
+                                    Référence de commande, Numéro de commande, N° de commande, Reference, Commande, id\
                                     """,
                                     "ORDER_ID",
                                     "ORDER_NUMBER")),

@@ -194,6 +194,15 @@ class StatementSheetTest {
     }
 
     @Test
+    void the_text_may_have_the_title_details() {
+        var file =
+                "Date,Details,Debit,Credit,Balance\n04/01/2027,Kim,,12.5,\n04/01/2027,Fee,1.5,,80";
+
+        assertThat(described(read("IE", file, "=CREDIT")))
+                .containsExactly("CREDIT 2027-01-04 1250 : Kim");
+    }
+
+    @Test
     void korean_banks_have_times_zeros_for_debits_and_a_row_of_totals() {
         var kookmin =
                 read(

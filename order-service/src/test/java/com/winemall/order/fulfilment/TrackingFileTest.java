@@ -87,7 +87,8 @@ class TrackingFileTest {
                 "Sendungsreferenz;Empfänger Name 1;Sendungsnummer",
                 "Shipment Reference;Receiver;Waybill Number",
                 "ReferenceExpedition;NomDestinataire;NumeroColis",
-                "Référence commande;Destinataire;N° de colis"
+                "Référence commande;Destinataire;N° de colis",
+                "Commande;Destinataire;Numéro de suivi"
             })
     void the_titles_of_dhl_and_colissimo_are_known(String titles) {
         var file =

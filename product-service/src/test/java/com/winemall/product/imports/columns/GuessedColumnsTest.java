@@ -39,6 +39,7 @@ class GuessedColumnsTest {
         "Price, false",
         "Price (EUR), false",
         "Prix (TTC), false",
+        "Prix TTC, false",
         "Price (shipping), true",
         "Price (per oz), true",
         "Prix (coût), true",
