@@ -44,7 +44,7 @@ final class TextColumns {
                     row.get("sku").isEmpty() ? null : firstRows.putIfAbsent(row.get("sku"), row);
             if (first != null
                     && (KnownWines.isOtherWine(identity(first), identity(row))
-                            || !Places.overlap(first.get("appellation"), row.get("appellation")))) {
+                            || !Places.agree(first.get("appellation"), row.get("appellation")))) {
                 sharedSkus.add(row.get("sku"));
             }
         }

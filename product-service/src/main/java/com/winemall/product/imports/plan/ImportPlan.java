@@ -50,7 +50,7 @@ public final class ImportPlan {
     private final List<PlannedRow> rows = new ArrayList<>();
 
     /// The rows that would change the region of a wine. They are planned last, so that a Pommard
-    /// does not take the place of a Bourgogne that a later row names.
+    /// does not take the place of a wine without a region that a later row names.
     private final List<SheetRow> postponed = new ArrayList<>();
 
     private ImportPlan(WineList list, KnownWines knownWines, ImportRules rules, IdGenerator ids) {
@@ -191,14 +191,14 @@ public final class ImportPlan {
         return knownWines.find(identity, wine -> mayChangeRegion(wine, cells));
     }
 
-    /// Within a list, each region is another wine. A stored wine may have a wider or narrower
-    /// region than its row, and any region for an API client.
+    /// Each region is another wine. A stored wine may lack its row's region or spell it otherwise,
+    /// and may have any region for an API client.
     private boolean mayChangeRegion(Map<String, String> wine, Map<String, String> cells) {
         var first = firstRows.get(idOf(wine));
         return first != null
                 ? KnownWines.keeps(first.region(), cells)
                 : mode == ImportMode.ALL_OR_NOTHING
-                        || Places.overlap(KnownWines.region(wine), KnownWines.region(cells));
+                        || Places.agree(KnownWines.region(wine), KnownWines.region(cells));
     }
 
     private PlannedRow addOrChange(

@@ -106,7 +106,7 @@ public record IncompleteWine(
         return Stream.of("sku", "producer", "type", "vintage", "bottleMl", "packSize")
                         .filter(it -> !cell(it).isEmpty() && !row.after(it).isEmpty())
                         .allMatch(it -> cell(it).equals(row.after(it)))
-                && Places.overlap(cell("region"), row.after("region"));
+                && Places.agree(cell("region"), row.after("region"));
     }
 
     public String cell(String field) {

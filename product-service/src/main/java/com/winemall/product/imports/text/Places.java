@@ -37,9 +37,10 @@ public final class Places {
         return !PHRASES.in(text).contains(PhraseMatcher.UNKNOWN) && countryIn(text).isPresent();
     }
 
-    /// Whether one wine can be from both regions, because one is empty or contains the other.
-    public static boolean overlap(String one, String other) {
-        return contains(one, other) || contains(other, one);
+    /// Whether both name the same place, or one is empty. `Burgundy, Volnay` is the same place as
+    /// `Volnay`, but `Burgundy` is not.
+    public static boolean agree(String one, String other) {
+        return one.isEmpty() || other.isEmpty() || (contains(one, other) && contains(other, one));
     }
 
     private static boolean contains(String outer, String inner) {

@@ -147,16 +147,19 @@ class AppellationsTest {
                     ''               = Pommard              = CHANGED
                     Pommard          = ''                   = CHANGED
                     Burgundy         = Bourgogne            = CHANGED
-                    Burgundy         = Pommard              = CHANGED
-                    Burgundy, Volnay = Bourgogne            = CHANGED
-                    Bordeaux         = Pessac-Léognan Rouge = CHANGED
-                    Merleville       = Merleville, Le Haut  = CHANGED
+                    Burgundy, Volnay = Volnay               = CHANGED
+                    Bourgogne        = Pommard              = CREATED
+                    Pommard          = Bourgogne            = CREATED
+                    Burgundy, Volnay = Bourgogne            = CREATED
+                    Bordeaux         = Pessac-Léognan Rouge = CREATED
+                    Chablis          = Chablis 1er Cru      = CREATED
+                    Merleville       = Merleville, Le Haut  = CREATED
                     Pommard          = Volnay               = CREATED
                     Chambertin       = Gevrey-Chambertin    = CREATED
                     Burgundy, Volnay = Burgundy, Blagny     = CREATED
                     Merleville       = Griveville           = CREATED
                     """)
-    void a_stored_wine_is_found_under_a_wider_or_a_narrower_region(
+    void a_stored_wine_is_found_only_under_its_own_appellation(
             String stored, String listed, PlannedRow.Outcome outcome) {
         shop.store(plan(oldVines(stored + ";50")));
 
@@ -180,8 +183,16 @@ class AppellationsTest {
     }
 
     @Test
-    void a_repeated_row_that_narrows_a_region_adds_no_wine() {
-        shop.store(plan(oldVines("Burgundy;55")));
+    void the_sku_of_a_stored_wine_gives_it_another_appellation() {
+        shop.store(plan(oldVines("Bourgogne;20;VV").replace("Prix", "Prix;SKU")));
+
+        assertThat(rows(plan(oldVines("Pommard;55;VV").replace("Prix", "Prix;SKU")), ""))
+                .containsExactly("CHANGED");
+    }
+
+    @Test
+    void a_repeated_row_that_adds_a_region_adds_no_wine() {
+        shop.store(plan(oldVines(";55")));
 
         assertThat(rows(plan(oldVines("Pommard;55", "Pommard;55")), ""))
                 .containsExactly("CHANGED", "SKIPPED name:DUPLICATE");
