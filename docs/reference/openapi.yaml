@@ -32231,6 +32231,9 @@ components:
           type: string
           format: uuid
           description: "The ID of the matched product, if any."
+        unreadable:
+          $ref: "#/components/schemas/UnreadableCell"
+          description: "The cell of a file's row that cannot be read, if any."
       required:
       - line
       - number
@@ -33219,6 +33222,26 @@ components:
           description: The shop-wide limit in bottles; 0 for no limit.
       required:
       - shopBottlesMax
+    UnreadableCell:
+      type: object
+      description: A cell of a stock file that cannot be read.
+      properties:
+        cause:
+          type: string
+          description: "`QUANTITY` if it is not a whole number, `TIME` if it is not\
+            \ a date with a time, `AMBIGUOUS_DATE` if its date can mean several days,\
+            \ or `RECEIPT` if it is too long."
+          enum:
+          - QUANTITY
+          - TIME
+          - AMBIGUOUS_DATE
+          - RECEIPT
+        text:
+          type: string
+          description: The first 60 characters of the cell.
+      required:
+      - cause
+      - text
     UpdateProfile:
       type: object
       description: A profile update. Omitted fields are unchanged.

@@ -4392,6 +4392,7 @@ export interface components {
             number: string;
             outcome: "RECORDED" | "ALREADY_RECORDED" | "SUPERSEDED" | "CONFLICT" | "UNKNOWN" | "AMBIGUOUS" | "INVALID";
             productId?: string;
+            unreadable?: components["schemas"]["UnreadableCell"];
         };
         StockReceipt: {
             quantity: number;
@@ -4599,6 +4600,10 @@ export interface components {
         UnpaidLimit: {
             raised?: components["schemas"]["RaisedLimit"];
             shopBottlesMax: number;
+        };
+        UnreadableCell: {
+            cause: "QUANTITY" | "TIME" | "AMBIGUOUS_DATE" | "RECEIPT";
+            text: string;
         };
         UpdateProfile: {
             currentPassword?: string;

@@ -188,7 +188,11 @@ function Skipped({ lines }: Result) {
             <tr key={it.line}>
               <td>{it.line}</td>
               <td>{it.number}</td>
-              <td class="destination">{text.pos.outcomes[it.outcome]}</td>
+              <td class="destination">
+                {it.outcome === "INVALID" && it.unreadable
+                  ? words.unreadable[it.unreadable.cause]({ cell: it.unreadable.text })
+                  : text.pos.outcomes[it.outcome]}
+              </td>
             </tr>
           ))}
         </tbody>

@@ -409,6 +409,7 @@ class StockUpdateIT {
         var second = upload("kind=SALES", first + "\n@,1,1,2025-03-02T10:00:00Z\n@,1,2,noon");
 
         assertThat(outcomes(second)).isEqualTo("ALREADY_RECORDED RECORDED INVALID");
+        assertThat(second.at("/lines/2/unreadable/text").asString()).isEqualTo("noon");
         assertOnHand(8);
     }
 

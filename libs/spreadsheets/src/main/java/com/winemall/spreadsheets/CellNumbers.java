@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// | a format with leading zeros, such as `00000` | `01234` |
 /// | a percentage | `13.5%` |
 /// | a date | `2026-03-01`, or `2026-03-01 09:30:00` if it has a time |
+/// | a time without a date | `09:30:00` |
 /// | more than the 15 digits that Excel keeps | `9.400100E+21`, so that the wrong digits are not taken for real ones |
 final class CellNumbers {
 
@@ -40,6 +41,9 @@ final class CellNumbers {
             double value, int formatIndex, @Nullable String format, boolean countsFrom1904) {
         if (isDate(formatIndex, format) && DateUtil.isValidExcelDate(value)) {
             var time = DateUtil.getLocalDateTime(value, countsFrom1904, true);
+            if (value < 1) {
+                return DateTimeFormatter.ISO_LOCAL_TIME.format(time);
+            }
             return time.toLocalTime().equals(LocalTime.MIDNIGHT)
                     ? time.toLocalDate().toString()
                     : TIME.format(time);

@@ -108,6 +108,7 @@ class SpreadsheetReaderTest {
                         new Case(13.5, "0.0\"%\"", "13.5"),
                         new Case(45_352, "m/d/yy", "2024-03-01"),
                         new Case(45_352.375, "yyyy\"년\" m\"월\" d\"일\"", "2024-03-01 09:00:00"),
+                        new Case(0.375, "h:mm", "09:00:00"),
                         new Case(9.4001e21, "0", "9.400100E+21"));
         var file = new ByteArrayOutputStream();
         try (var workbook = WorkbookFactory.create(isXlsx)) {

@@ -5,7 +5,8 @@ import com.winemall.spreadsheets.FileError;
 /// Why a file cannot be read as a bank statement.
 enum StatementError implements FileError {
     UNREADABLE_DATE("has a date that cannot be read: check the choice of columns"),
-    UNREADABLE_AMOUNT("has an amount or a currency that cannot be read"),
+    UNREADABLE_AMOUNT(
+            "lacks an amount, or has an amount or a currency that cannot be read: check the choice of columns"),
     UNCONFIRMED_ROW(
             "has a value or a direction whose meaning is unknown: answer the questions of POST /api/bank-statements/questions"),
     NOT_A_STATEMENT("is not a bank statement: download it as camt.053, CSV or Excel"),

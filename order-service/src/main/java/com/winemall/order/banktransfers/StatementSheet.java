@@ -5,11 +5,15 @@ import com.winemall.order.banktransfers.BankStatement.Item;
 import com.winemall.order.banktransfers.BankStatement.Kind;
 import com.winemall.order.banktransfers.BankStatement.UnreadableRow;
 import com.winemall.order.banktransfers.StatementQuestion.Meaning;
+import com.winemall.spreadsheets.DateReader;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
 import com.winemall.spreadsheets.SpreadsheetReader;
+import com.winemall.spreadsheets.TimeReader;
 import com.winemall.starter.web.ProblemException;
+import java.time.LocalTime;
+import java.time.temporal.ChronoUnit;
 import java.util.Currency;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -137,6 +141,7 @@ final class StatementSheet {
 
     private final MappedFile file;
     private final SheetValues values;
+    private final DateReader dates;
     private final Currency usualCurrency;
     private final String usualAccount;
     private final boolean showsDebits;
@@ -156,10 +161,11 @@ final class StatementSheet {
             String country,
             Map<String, Meaning> answers) {
         this.file = file;
-        this.values = new SheetValues(currency, country);
+        this.values = new SheetValues(currency);
+        this.dates = DateReader.ofCountry(country);
         this.usualCurrency = values.currencyInTitle(file.title(AMOUNT)).orElse(currency);
         this.usualAccount = accountIn(sheet.subList(0, sheet.size() - file.allRows().size()));
-        var datedRows = file.rows().stream().filter(StatementSheet::hasDate).toList();
+        var datedRows = file.rows().stream().filter(this::hasDate).toList();
         this.showsDebits =
                 file.has(DEBIT_AMOUNT)
                         || datedRows.stream()
@@ -222,9 +228,10 @@ final class StatementSheet {
         return statement;
     }
 
-    private static boolean hasDate(MappedFile.Row row) {
+    private boolean hasDate(MappedFile.Row row) {
         var date = row.get(DATE);
-        return !date.isEmpty() && Character.isDigit(date.charAt(0));
+        return !date.isEmpty()
+                && (Character.isDigit(date.charAt(0)) || dates.day(date).isPresent());
     }
 
     private void add(
@@ -244,6 +251,12 @@ final class StatementSheet {
                         || RowClassifier.namesReversal(remittanceOf(row));
         if (meanings.contains(Meaning.PENDING)) {
             statement.skipPending();
+        } else if (!isDebit && row.get(AMOUNT).isEmpty() && row.all(DEBIT_AMOUNT).isEmpty()) {
+            if (!RowClassifier.namesBalance(row)) {
+                throw StatementError.UNREADABLE_AMOUNT.problemInRow(row.number());
+            }
+            statement.skipOtherRow();
+            statement.addUnreadable(unreadable(row, StatementError.UNREADABLE_AMOUNT));
         } else if (written == 0) {
             statement.skipDebit();
             if (!file.has(DEBIT_AMOUNT)
@@ -267,7 +280,7 @@ final class StatementSheet {
     }
 
     private void addDebit(MappedFile.Row row, long amount, BankStatement statement) {
-        boolean hasDay = values.date(row.get(DATE)).isPresent();
+        boolean hasDay = dates.day(row.get(DATE)).isPresent();
         if (hasDay && currencyOf(row).isPresent()) {
             statement.add(item(row, amount, Kind.DEBIT));
         } else {
@@ -288,10 +301,10 @@ final class StatementSheet {
     private Item item(MappedFile.Row row, long amount, Kind kind) {
         var line =
                 new StatementLine(
-                        values.date(row.get(DATE))
+                        dates.day(row.get(DATE))
                                 .orElseThrow(() ->
                                         StatementError.UNREADABLE_DATE.problemInRow(row.number())),
-                        SheetValues.time(row.get(TIME) + " " + row.get(DATE)).orElse(null),
+                        timeOf(row).orElse(null),
                         amount,
                         currencyOf(row)
                                 .orElseThrow(() ->
@@ -304,6 +317,12 @@ final class StatementSheet {
                 line.withReferencesIn(RowClassifier.textOf(row)),
                 kind,
                 accountNumberIn(row.get(ACCOUNT)).orElse(usualAccount));
+    }
+
+    /// Seconds are left out, because Excel drops them when it saves a CSV file again.
+    private static Optional<LocalTime> timeOf(MappedFile.Row row) {
+        return TimeReader.find(row.get(TIME) + " " + row.get(DATE))
+                .map(it -> it.truncatedTo(ChronoUnit.MINUTES));
     }
 
     /// Returns empty for an account's name, and for a number that is masked or rounded, because

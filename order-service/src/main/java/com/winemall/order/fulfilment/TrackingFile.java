@@ -1,17 +1,15 @@
 package com.winemall.order.fulfilment;
 
 import com.winemall.settings.Messages;
+import com.winemall.spreadsheets.DateReader;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
 import com.winemall.starter.web.ProblemException;
-import java.time.DateTimeException;
 import java.time.LocalDate;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -65,11 +63,6 @@ final class TrackingFile {
                                     Delivered on, Date delivered, Actual delivery date, 배송완료일, 배송완료일시, 배달완료일,
                                     Zustelldatum, Zugestellt am, Livré le, Date de livraison effective\
                                     """)));
-
-    private static final Pattern YEAR_FIRST =
-            Pattern.compile("(\\d{4})[-./]? ?(\\d\\d?)[-./]? ?(\\d\\d?)(?!\\d)");
-    private static final Pattern YEAR_LAST =
-            Pattern.compile("(\\d\\d?)([-./])(\\d\\d?)\\2(\\d{4})(?!\\d)");
 
     /// A valid tracking number. It does not match `6.81235E+11`, which is what Excel turns a long
     /// number into.
@@ -130,30 +123,7 @@ final class TrackingFile {
         /// Returns the day of delivery, or empty if the cell has no day up to today. Of the two
         /// readings of `03/04/2027`, the later one counts, which is in the customer's favour.
         Optional<LocalDate> deliveryDay(LocalDate today) {
-            Stream<LocalDate> readings = Stream.empty();
-            var first = YEAR_FIRST.matcher(deliveredOn);
-            var last = YEAR_LAST.matcher(deliveredOn);
-            if (first.lookingAt()) {
-                readings = day(first, 1, 2, 3);
-            } else if (last.lookingAt()) {
-                readings =
-                        Stream.concat(
-                                day(last, 4, 3, 1),
-                                last.group(2).equals("/") ? day(last, 4, 1, 3) : Stream.empty());
-            }
-            return readings.filter(it -> !it.isAfter(today)).max(Comparator.naturalOrder());
-        }
-
-        private static Stream<LocalDate> day(Matcher groups, int year, int month, int day) {
-            try {
-                return Stream.of(
-                        LocalDate.of(
-                                Integer.parseInt(groups.group(year)),
-                                Integer.parseInt(groups.group(month)),
-                                Integer.parseInt(groups.group(day))));
-            } catch (DateTimeException _) {
-                return Stream.empty();
-            }
+            return DateReader.ANY_ORDER.latestDay(deliveredOn, today);
         }
 
         /// The id, or its last eight characters.

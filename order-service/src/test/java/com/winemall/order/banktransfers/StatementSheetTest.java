@@ -14,7 +14,6 @@ import com.winemall.starter.web.ProblemException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.Currency;
 import java.util.HashMap;
@@ -314,6 +313,7 @@ class StatementSheetTest {
                     05/01/2027;a;12,34,5 | UNREADABLE_AMOUNT
                     05/01/2027;a;0.500   | UNREADABLE_AMOUNT
                     05/01/2027;a;five    | UNREADABLE_AMOUNT
+                    05/01/2027;a;        | UNREADABLE_AMOUNT
                     05/13/2027;a;5       | UNREADABLE_DATE
                     46392;a;5            | UNREADABLE_DATE
                     """)
@@ -344,7 +344,7 @@ class StatementSheetTest {
                     1,234.500  | KWD | 1234500
                     """)
     void amounts_are_read_in_the_usual_forms(String cell, Currency currency, long units) {
-        assertThat(new SheetValues(currency, "DE").amount(cell, currency)).hasValue(units);
+        assertThat(new SheetValues(currency).amount(cell, currency)).hasValue(units);
     }
 
     @ParameterizedTest
@@ -356,8 +356,20 @@ class StatementSheetTest {
         "KR, 2027. 1. 5."
     })
     void the_country_decides_which_part_is_the_day(String country, String cell) {
-        assertThat(new SheetValues(Currency.getInstance("EUR"), country).date(cell))
-                .contains(LocalDate.of(2027, 1, 5));
+        var statement = read(country, "Date;Description;Amount\n" + cell + ";Kim;5", "=CREDIT");
+
+        assertThat(statement.items().getFirst().line().bookedOn()).isEqualTo("2027-01-05");
+    }
+
+    @Test
+    void an_empty_amount_is_a_debit_only_beside_a_column_of_debits() {
+        var file =
+                "Date;Description;Credit;Debit\n2027-01-05;Opening balance;;\n2027-01-05;Rent;;5";
+        var withoutDebits = new ColumnChoice(1, "date:1,remittance:2,amount:3");
+
+        assertThat(sheet("DE", file, withoutDebits, Map.of()).read())
+                .returns(1, BankStatement::debits)
+                .returns(1, BankStatement::otherRows);
     }
 
     private static void assertUnconfirmed(String file, String... answers) {

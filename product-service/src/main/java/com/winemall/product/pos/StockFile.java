@@ -2,20 +2,19 @@ package com.winemall.product.pos;
 
 import static java.util.stream.Collectors.joining;
 
+import com.winemall.product.pos.UnreadableCell.Cause;
+import com.winemall.spreadsheets.DateReader;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
+import com.winemall.spreadsheets.NumberReader;
+import com.winemall.spreadsheets.TimeReader;
 import com.winemall.starter.secret.Sha256;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeParseException;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the rows of a POS export.
@@ -59,24 +58,19 @@ final class StockFile {
                             "영수증번호",
                             "거래번호",
                             "Ticket"),
-                    ImportField.optional("time", "Sold at", "Timestamp", "판매일시", "거래일시"));
+                    ImportField.optional("time", "Sold at", "Timestamp", "판매일시", "거래일시"),
+                    ImportField.optional("date", "Datum", "판매일자", "거래일자", "날짜"));
 
     static final int REFERENCE_MAX = 100;
 
-    /// A mark before three digits may separate thousands, so `1.000` is not read as 1.
-    private static final Pattern WHOLE = Pattern.compile("([+-]?\\d{1,6})([.,]00?)?");
-
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm[:ss][.SSS][XXX]", Locale.ROOT);
+    /// The fields that make up a row. `date` only completes a `time` that has no date.
+    private static final List<String> CONTENT =
+            List.of("sku", "barcode", "quantity", "receipt", "time");
 
     private StockFile() {}
 
     static List<UpdateLine> count(MappedFile file, Instant at) {
-        return file.rows().stream()
-                .map(row ->
-                        new UpdateLine(
-                                row.number(), wineOf(row), quantityOf(row, 1), at.toString(), at))
-                .toList();
+        return rowsOf(file).stream().map(row -> line(row, 1, at.toString(), at, null)).toList();
     }
 
     /// A row's time is part of its reference, because many POS systems number their receipts anew
@@ -86,57 +80,75 @@ final class StockFile {
     /// @param reference the reference for rows without a receipt; null to derive it from the file
     ///   content
     /// @param at the default for rows without a time
+    /// @param now the current time in the shop's zone
+    /// @param country the shop's country, whose order of day and month its POS is likely to use
     static List<UpdateLine> differences(
-            MappedFile file, int sign, @Nullable String reference, Instant at, ZoneId zone) {
+            MappedFile file,
+            int sign,
+            @Nullable String reference,
+            Instant at,
+            ZonedDateTime now,
+            String country) {
         var ofFile = reference == null || reference.isBlank() ? fingerprint(file) : reference;
+        var rows = rowsOf(file);
+        // The clock of a POS may be fast, or in another zone.
+        var dates =
+                DateReader.ofRecentColumn(
+                        rows.stream().map(StockFile::dateAndTime).toList(),
+                        now.toLocalDate().plusDays(1),
+                        country);
         List<UpdateLine> lines = new ArrayList<>();
-        for (var row : file.rows()) {
+        for (var row : rows) {
             var receipt = row.get("receipt").isEmpty() ? ofFile : row.get("receipt");
-            var time = timeOf(row.get("time"), zone);
-            boolean isReadable =
-                    receipt.length() <= REFERENCE_MAX
-                            && (time.isPresent() || row.get("time").isEmpty());
-            lines.add(
-                    new UpdateLine(
-                            row.number(),
-                            wineOf(row),
-                            isReadable ? quantityOf(row, sign) : null,
-                            time.map(it -> receipt + " " + it).orElse(receipt),
-                            time.orElse(at)));
+            var written = dateAndTime(row);
+            var time = TimeReader.find(written).flatMap(_ -> dates.instant(written, now.getZone()));
+            UnreadableCell unreadable = null;
+            if (receipt.length() > REFERENCE_MAX) {
+                unreadable = UnreadableCell.of(Cause.RECEIPT, receipt);
+            } else if (time.isEmpty() && !written.isEmpty()) {
+                unreadable =
+                        UnreadableCell.of(
+                                dates.isAmbiguous(written) ? Cause.AMBIGUOUS_DATE : Cause.TIME,
+                                written);
+            }
+            var ofRow = time.map(it -> receipt + " " + it).orElse(receipt);
+            lines.add(line(row, sign, ofRow, time.orElse(at), unreadable));
         }
         return lines;
+    }
+
+    private static List<MappedFile.Row> rowsOf(MappedFile file) {
+        return file.rows().stream()
+                .filter(row -> CONTENT.stream().anyMatch(it -> !row.get(it).isEmpty()))
+                .toList();
+    }
+
+    private static String dateAndTime(MappedFile.Row row) {
+        var time = row.get("time");
+        return TimeReader.isAtStartOf(time) ? (row.get("date") + " " + time).strip() : time;
+    }
+
+    private static UpdateLine line(
+            MappedFile.Row row,
+            int sign,
+            String reference,
+            Instant at,
+            @Nullable UnreadableCell other) {
+        var wine = new WineNumber(null, row.get("sku"), row.get("barcode"));
+        var quantity = NumberReader.wholeNumber(row.get("quantity"));
+        var unreadable =
+                quantity.isEmpty() ? UnreadableCell.of(Cause.QUANTITY, row.get("quantity")) : other;
+        return new UpdateLine(
+                row.number(), wine, sign * quantity.orElse(0), reference, at, unreadable);
     }
 
     /// The format of the file and the order of its rows make no difference.
     private static String fingerprint(MappedFile file) {
         var content =
-                file.rows().stream()
-                        .map(row ->
-                                LAYOUT.fields().stream()
-                                        .map(it -> row.get(it.name()))
-                                        .collect(joining("\t")))
+                rowsOf(file).stream()
+                        .map(row -> CONTENT.stream().map(row::get).collect(joining("\t")))
                         .sorted()
                         .collect(joining("\n"));
         return HexFormat.of().formatHex(Sha256.of(content), 0, 8);
-    }
-
-    private static WineNumber wineOf(MappedFile.Row row) {
-        return new WineNumber(null, row.get("sku"), row.get("barcode"));
-    }
-
-    private static @Nullable Integer quantityOf(MappedFile.Row row, int sign) {
-        var whole = WHOLE.matcher(row.get("quantity"));
-        return whole.matches() ? sign * Integer.parseInt(whole.group(1)) : null;
-    }
-
-    private static Optional<Instant> timeOf(String cell, ZoneId zone) {
-        if (cell.isEmpty()) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(TIME.withZone(zone).parse(cell.replace('T', ' '), Instant::from));
-        } catch (DateTimeParseException _) {
-            return Optional.empty();
-        }
     }
 }

@@ -19,7 +19,7 @@ record StockReport(String reference, int quantity, Instant at) {
     static Optional<StockReport> sumOf(List<UpdateLine> lines, UpdateKind kind, Instant now) {
         long sum = 0;
         for (var line : lines) {
-            if (line.quantity() == null
+            if (line.unreadable() != null
                     || (kind != UpdateKind.DIFFERENCES && line.quantity() < 0)) {
                 return Optional.empty();
             }

@@ -84,7 +84,8 @@ class StockUpdateController {
         List<UpdateLine> lines = new ArrayList<>();
         for (var line : body.lines()) {
             lines.add(
-                    new UpdateLine(lines.size() + 1, line.wine(), line.quantity(), reference, at));
+                    new UpdateLine(
+                            lines.size() + 1, line.wine(), line.quantity(), reference, at, null));
         }
         return updating.handle(new UpdateStock(body.kind(), lines, caller.name(), preview));
     }
@@ -135,13 +136,17 @@ class StockUpdateController {
         if (!mapped.has("sku") && !mapped.has("barcode")) {
             throw ProblemException.invalid("columns", "must include the sku or the barcode");
         }
-        var zone = settings.get().region().zone();
+        var region = settings.get().region();
+        var now = clock.instant().atZone(region.zone());
         var lines =
                 switch (kind) {
                     case COUNT -> StockFile.count(mapped, time);
                     case DIFFERENCES, DELIVERIES ->
-                            StockFile.differences(mapped, 1, reference, time, zone);
-                    case SALES -> StockFile.differences(mapped, -1, reference, time, zone);
+                            StockFile.differences(
+                                    mapped, 1, reference, time, now, region.country());
+                    case SALES ->
+                            StockFile.differences(
+                                    mapped, -1, reference, time, now, region.country());
                 };
         var result = updating.handle(new UpdateStock(meaning, lines, caller.name(), preview));
         if (!preview) {

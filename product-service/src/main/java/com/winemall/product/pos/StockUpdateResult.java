@@ -18,8 +18,13 @@ record StockUpdateResult(List<StockLineResult> lines, List<WineStockChange> wine
     /// @param outcome the result. `SUPERSEDED` means that a later count already covers the line,
     ///   and `CONFLICT` that the same reference or count time was recorded with another quantity
     /// @param productId the ID of the matched product, if any
+    /// @param unreadable the cell of a file's row that cannot be read, if any
     record StockLineResult(
-            int line, String number, Outcome outcome, @Nullable ProductId productId) {}
+            int line,
+            String number,
+            Outcome outcome,
+            @Nullable ProductId productId,
+            @Nullable UnreadableCell unreadable) {}
 
     /// The stock change of one product.
     ///

@@ -6,8 +6,13 @@ import org.jspecify.annotations.Nullable;
 /// A line of a request, or a row of a file.
 ///
 /// @param line its position, from 1
-/// @param quantity the quantity, or null if the row cannot be read
 /// @param reference the reference that identifies a difference or a count among those of its wine
 /// @param at when the units were sold or counted
+/// @param unreadable the cell that makes the line invalid, if any
 record UpdateLine(
-        int line, WineNumber wine, @Nullable Integer quantity, String reference, Instant at) {}
+        int line,
+        WineNumber wine,
+        int quantity,
+        String reference,
+        Instant at,
+        @Nullable UnreadableCell unreadable) {}

@@ -207,7 +207,11 @@ class UpdateStockHandler {
                 result.lines()
                         .add(
                                 new StockLineResult(
-                                        it.line(), it.wine().displayText(), outcome, wine)));
+                                        it.line(),
+                                        it.wine().displayText(),
+                                        outcome,
+                                        wine,
+                                        it.unreadable())));
     }
 
     /// @param departures the departures from the shop; empty unless the lines are a count

@@ -2,6 +2,7 @@ package com.winemall.user.imports;
 
 import com.winemall.contracts.Language;
 import com.winemall.settings.Languages;
+import com.winemall.spreadsheets.DateReader;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
@@ -11,12 +12,15 @@ import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.PersonName;
 import com.winemall.user.group.CustomerGroupService;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -118,6 +122,9 @@ final class CustomerFile {
     private static final Pattern HANGUL = Pattern.compile("\\p{IsHangul}+");
     private static final Pattern BETWEEN_GROUPS = Pattern.compile("[,;\"\\n]");
 
+    /// Some tools write an empty date as a day in 1900 or 1970.
+    private static final Instant EARLIEST = Instant.parse("1990-01-01T00:00:00Z");
+
     private final ZoneId zone;
     private final Instant now;
     private final @Nullable ConsentStatement statement;
@@ -138,12 +145,13 @@ final class CustomerFile {
     List<CustomerRow> read(MappedFile file) {
         Map<String, CustomerRow> byAddress = new LinkedHashMap<>();
         var unmapped = new UnmappedColumns(file, "consent");
+        var dates = datesOf(file);
         for (var cells : file.allRows()) {
             if (!EmailAddress.isValid(cells.get("email"))) {
                 remark(Remark.NO_ADDRESS, cells);
                 continue;
             }
-            var row = row(cells, file.has("consent"), unmapped.cells(cells));
+            var row = row(cells, file.has("consent"), unmapped.cells(cells), dates);
             if (byAddress.containsKey(row.email().key())) {
                 remark(Remark.REPEATED, cells);
             }
@@ -152,10 +160,32 @@ final class CustomerFile {
         return List.copyOf(byAddress.values());
     }
 
+    /// The shop's country says nothing about a list, because many come from American tools.
+    private DateReader datesOf(MappedFile file) {
+        var cells =
+                file.rows().stream()
+                        .flatMap(it -> Stream.of(it.get("consentAt"), it.get("unsubscribedAt")))
+                        .filter(it -> !it.isEmpty());
+        return DateReader.ofColumn(cells.toList(), LocalDate.ofInstant(now, zone));
+    }
+
+    private Optional<Instant> timeOf(String text, DateReader dates) {
+        return dates.instant(text, zone)
+                .map(it -> it.truncatedTo(ChronoUnit.SECONDS))
+                .filter(it -> isPlausible(it, now));
+    }
+
+    static boolean isPlausible(Instant decidedAt, Instant now) {
+        return decidedAt.isAfter(EARLIEST) && !decidedAt.isAfter(now);
+    }
+
     private CustomerRow row(
-            MappedFile.Row cells, boolean hasConsentColumn, List<UnmappedColumns.Cell> others) {
+            MappedFile.Row cells,
+            boolean hasConsentColumn,
+            List<UnmappedColumns.Cell> others,
+            DateReader dates) {
         var answers = answers(cells, hasConsentColumn);
-        var optedOutAt = optedOutAt(cells, answers);
+        var optedOutAt = optedOutAt(cells, answers, dates);
         boolean hasUnknownAnswer =
                 answers.contains(ConsentAnswer.UNKNOWN)
                         || (optedOutAt == null
@@ -179,7 +209,7 @@ final class CustomerFile {
                 language(cells.get("language")),
                 groups(cells),
                 cells.get("note"),
-                agrees ? consentAt(cells) : null,
+                agrees ? consentAt(cells, dates) : null,
                 agrees && !hasDate ? statement : null,
                 optedOutAt,
                 hasUnknownAnswer,
@@ -213,23 +243,24 @@ final class CustomerFile {
     }
 
     /// An opt-out without a readable date counts from now, so that it ends every consent.
-    private @Nullable Instant optedOutAt(MappedFile.Row cells, Set<ConsentAnswer> answers) {
+    private @Nullable Instant optedOutAt(
+            MappedFile.Row cells, Set<ConsentAnswer> answers, DateReader dates) {
         boolean optsOut = answers.stream().anyMatch(ConsentAnswer::isOptOut);
         return cells.all("unsubscribedAt").stream()
                 .filter(it ->
                         !PLACEHOLDER.matcher(it).matches()
                                 && ConsentAnswer.of(it) != ConsentAnswer.NO)
-                .map(it -> ConsentDates.read(it, zone, now).orElse(now))
+                .map(it -> timeOf(it, dates).orElse(now))
                 .max(Comparator.naturalOrder())
                 .orElse(optsOut ? now : null);
     }
 
-    private @Nullable Instant consentAt(MappedFile.Row cells) {
+    private @Nullable Instant consentAt(MappedFile.Row cells, DateReader dates) {
         var text = cells.get("consentAt");
         if (text.isEmpty() && statement != null) {
             return statement.givenUntil().atStartOfDay(zone).toInstant();
         }
-        var at = ConsentDates.read(text, zone, now).orElse(null);
+        var at = timeOf(text, dates).orElse(null);
         if (at == null) {
             remark(text.isEmpty() ? Remark.CONSENT_WITHOUT_DATE : Remark.UNREADABLE_DATE, cells);
         }

@@ -160,7 +160,8 @@ class CustomerImportController {
         }
         var now = clock.instant();
         if (until == null
-                || ConsentDates.read(until.toString(), settings.get().zone(), now).isEmpty()) {
+                || !CustomerFile.isPlausible(
+                        until.atStartOfDay(settings.get().zone()).toInstant(), now)) {
             throw ProblemException.invalid(
                     "consentsGivenUntil", "must be a day between 1990 and today");
         }

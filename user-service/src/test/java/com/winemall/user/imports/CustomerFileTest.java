@@ -252,10 +252,12 @@ class CustomerFileTest {
         "2024. 3. 1., 2024-02-29T15:00:00Z",
         "2024년 3월 1일, 2024-02-29T15:00:00Z",
         "20240301, 2024-02-29T15:00:00Z",
+        "25/11/2026, 2026-11-24T15:00:00Z",
+        "11/25/2026 9:00 PM, 2026-11-25T12:00:00Z",
         "1.3.2024 9:00, 2024-03-01T00:00:00Z"
     })
     void a_date_is_read_in_the_shops_zone_unless_it_has_an_offset(String text, Instant at) {
-        assertThat(ConsentDates.read(text, SEOUL, NOW)).contains(at);
+        assertThat(consentTimes(text)).containsExactly(at);
     }
 
     @ParameterizedTest
@@ -269,7 +271,14 @@ class CustomerFileTest {
                 "yes"
             })
     void an_ambiguous_impossible_or_future_date_is_not_read(String text) {
-        assertThat(ConsentDates.read(text, SEOUL, NOW)).isEmpty();
+        assertThat(consentTimes(text)).containsOnlyNulls();
+        assertThat(remarks()).containsExactly(Remark.UNREADABLE_DATE);
+    }
+
+    @Test
+    void one_date_shows_the_order_of_day_and_month_for_its_column() {
+        assertThat(consentTimes("1/3/2024 9:00", "25/11/2026")).startsWith(MARCH);
+        assertThat(consentTimes("3/1/2024 9:00", "11/25/2026")).startsWith(MARCH);
     }
 
     @ParameterizedTest
@@ -319,6 +328,14 @@ class CustomerFileTest {
                         SpreadsheetReader.read(file.getBytes(encoding)),
                         ColumnChoice.NONE);
         return new CustomerFile(SEOUL, NOW, null, report).read(mapped);
+    }
+
+    private List<Instant> consentTimes(String... dates) {
+        var file = new StringBuilder("Email,Consent date");
+        for (int i = 0; i < dates.length; i++) {
+            file.append("\nc%d@example.com,%s".formatted(i, dates[i]));
+        }
+        return read(file.toString(), UTF_8).stream().map(CustomerRow::consentAt).toList();
     }
 
     private List<String> decisions(String file) {

@@ -4,6 +4,7 @@ import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
+import com.winemall.spreadsheets.NumberReader;
 import com.winemall.spreadsheets.SpreadsheetReader;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +21,11 @@ final class ListFile {
     private static final String EMAIL = "email";
     private static final String QUANTITY = "quantity";
 
-    private static final Pattern COUNT = Pattern.compile("(?i)(\\d{1,9}) ?(?:병|bottles?)?");
+    private static final String UNIT = "(?i) ?(?:병|bottles?)?$";
+
+    /// Without titles, a number with decimals is more likely an amount than a quantity.
+    private static final Pattern COUNT = Pattern.compile("\\d{1,9}" + UNIT);
+
     private static final Pattern TYPED_SEPARATOR = Pattern.compile("[\\s,;]+");
 
     /// No field is required, because [CheckedList] names each row that lacks a value. That also
@@ -149,11 +154,12 @@ final class ListFile {
         }
         List<Integer> quantities = new ArrayList<>();
         for (var cell : cells) {
-            var count = COUNT.matcher(cell.isEmpty() ? "0" : cell);
-            if (!count.matches()) {
+            var digits = cell.isEmpty() ? "0" : cell.replaceFirst(UNIT, "");
+            int count = NumberReader.wholeNumber(digits).orElse(-1);
+            if (count < 0) {
                 return List.of();
             }
-            quantities.add(Integer.valueOf(count.group(1)));
+            quantities.add(count);
         }
         return List.copyOf(quantities);
     }

@@ -25,6 +25,7 @@ class ListFileTest {
                 "kim@example.com,3\r\nlee@example.com,0",
                 "\"Kim, Haneul\";kim@example.com;3\n\"Lee\";lee@example.com;0",
                 "kim@example.com\t3\nlee@example.com, 0",
+                "Kim;kim@example.com;3\nLee;lee@example.com;0,00",
                 "kim@example.com 3\nlee@example.com  0",
                 "3\t Kim Haneul \t kim@example.com\u00A0\n0\t\tlee@example.com"
             })

@@ -2,9 +2,10 @@ package com.winemall.product.imports.columns;
 
 import com.winemall.product.catalogue.ProductField;
 import com.winemall.product.imports.columns.ColumnReading.ReadingOption;
-import com.winemall.product.imports.text.DecimalMark;
 import com.winemall.product.imports.text.NumberParser;
+import com.winemall.spreadsheets.DecimalMark;
 import com.winemall.spreadsheets.MappedFile;
+import com.winemall.spreadsheets.NumberReader;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +61,10 @@ final class NumberColumn {
                         isWhole
                                 ? "must be a whole number such as 12"
                                 : "must be a number such as 1.5",
-                        (text, mark) -> isWhole ? NumberParser.count(text, mark) : mark.read(text),
+                        (text, mark) ->
+                                isWhole
+                                        ? NumberParser.count(text, mark)
+                                        : NumberReader.read(text, mark),
                         UnaryOperator.identity()));
     }
 

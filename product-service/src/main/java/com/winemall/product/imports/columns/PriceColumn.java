@@ -5,12 +5,13 @@ import com.winemall.product.imports.columns.ColumnReading.ReadingOption;
 import com.winemall.product.imports.sheet.ImportMode;
 import com.winemall.product.imports.sheet.ImportOptions;
 import com.winemall.product.imports.sheet.ImportRemark.Code;
-import com.winemall.product.imports.text.DecimalMark;
 import com.winemall.product.imports.text.NumberParser;
 import com.winemall.product.imports.text.PricePer;
 import com.winemall.product.imports.text.WordLists;
 import com.winemall.settings.ShopCurrency;
+import com.winemall.spreadsheets.DecimalMark;
 import com.winemall.spreadsheets.MappedFile;
+import com.winemall.spreadsheets.NumberReader;
 import com.winemall.spreadsheets.UnmappedColumns;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -235,7 +236,7 @@ final class PriceColumn {
         boolean hasDecimals = currency.digits() > 0 || options.priceFactor() != null;
         return matched(text)
                 .flatMap(price ->
-                        mark.read(price.group(2))
+                        NumberReader.read(price.group(2), mark)
                                 .filter(it ->
                                         hasDecimals || it.scale() < 3 || it.doubleValue() >= 1000)
                                 .map(it -> price.group(3) == null ? it : it.movePointRight(4)));

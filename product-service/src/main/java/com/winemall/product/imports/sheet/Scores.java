@@ -1,7 +1,7 @@
 package com.winemall.product.imports.sheet;
 
 import com.winemall.product.catalogue.Score;
-import java.math.BigDecimal;
+import com.winemall.product.imports.text.NumberParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -35,7 +35,7 @@ final class Scores {
                 scores.add(
                         new Score(
                                 written.group(1),
-                                new BigDecimal(written.group(2).replace(',', '.')),
+                                NumberParser.decimal(written.group(2)),
                                 written.group(3) == null
                                         ? null
                                         : Integer.valueOf(written.group(3))));

@@ -1,5 +1,7 @@
 package com.winemall.product.imports.text;
 
+import com.winemall.spreadsheets.DecimalMark;
+import com.winemall.spreadsheets.NumberReader;
 import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.util.Locale;
@@ -67,7 +69,7 @@ public final class NumberParser {
     public static Optional<BigDecimal> count(String text, DecimalMark mark) {
         return matched(COUNT, text)
                 .flatMap(written ->
-                        mark.read(written.group(2))
+                        NumberReader.read(written.group(2), mark)
                                 .filter(NumberParser::isWhole)
                                 .map(it -> written.group(1).isEmpty() ? it : it.negate()));
     }
@@ -91,7 +93,8 @@ public final class NumberParser {
         return Optional.of(pattern.matcher(plain(text))).filter(Matcher::matches);
     }
 
-    static BigDecimal decimal(String digits) {
-        return new BigDecimal(digits.replace(',', '.'));
+    /// @param digits a number with at most one mark, which is the decimal one
+    public static BigDecimal decimal(String digits) {
+        return NumberReader.read(digits, Integer.MAX_VALUE).orElseThrow();
     }
 }

@@ -1,0 +1,23 @@
+package com.winemall.product.pos;
+
+/// A cell of a stock file that cannot be read.
+///
+/// @param cause `QUANTITY` if it is not a whole number, `TIME` if it is not a date with a time,
+///   `AMBIGUOUS_DATE` if its date can mean several days, or `RECEIPT` if it is too long
+/// @param text the first 60 characters of the cell
+record UnreadableCell(Cause cause, String text) {
+
+    private static final int LENGTH_MAX = 60;
+
+    static UnreadableCell of(Cause cause, String cell) {
+        var start = cell.codePoints().limit(LENGTH_MAX).toArray();
+        return new UnreadableCell(cause, new String(start, 0, start.length));
+    }
+
+    enum Cause {
+        QUANTITY,
+        TIME,
+        AMBIGUOUS_DATE,
+        RECEIPT
+    }
+}
