@@ -74,6 +74,7 @@
     <stripe.version>33.3.0</stripe.version>
     <jblst.version>0.3.17</jblst.version>
     <fastexcel.version>0.20.2</fastexcel.version>
+    <juniversalchardet.version>2.5.2</juniversalchardet.version>
     <jollyday.version>2.19.0</jollyday.version>
     <time4j.version>5.9.4</time4j.version>
     <altcha.version>1.3.0</altcha.version>
@@ -436,6 +437,11 @@
         <groupId>org.dhatim</groupId>
         <artifactId>fastexcel</artifactId>
         <version>${fastexcel.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.albfernandez</groupId>
+        <artifactId>juniversalchardet</artifactId>
+        <version>${juniversalchardet.version}</version>
       </dependency>
       <dependency>
         <groupId>de.focus-shift</groupId>

@@ -30,9 +30,11 @@ BSD-3-Clause:
   - The (New) BSD License
   - The BSD License
 Public Domain: []
-# These three bind only the library's own files, which we do not change. NOTICE has to say where their source is.
+# These bind only the library's own files, which we do not change. NOTICE has to say where their source is.
 EPL-2.0:
   - EPL 2.0
+MPL-1.1:
+  - Mozilla Public License Version 1.1
 MPL-2.0:
   - Mozilla Public License Version 2.0
   - Mozilla Public License, Version 2.0

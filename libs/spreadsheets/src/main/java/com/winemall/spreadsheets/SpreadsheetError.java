@@ -2,7 +2,8 @@ package com.winemall.spreadsheets;
 
 /// Why a file cannot be read as a spreadsheet, whatever it lists.
 enum SpreadsheetError implements FileError {
-    UNREADABLE("cannot be read: save it as an Excel workbook (.xlsx) or as CSV"),
+    UNREADABLE(
+            "is damaged, or its format or text encoding is not recognised: save it as an Excel workbook (.xlsx) or as CSV in UTF-8"),
     PASSWORD("is protected by a password: save it without one"),
     WEB_PAGE("is a web page or an XML file: open it in Excel, and save it as a workbook (.xlsx)"),
     TOO_LARGE(

@@ -5,12 +5,15 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.mozilla.universalchardet.UniversalDetector;
 import tools.jackson.core.JacksonException;
 import tools.jackson.dataformat.csv.CsvMapper;
 import tools.jackson.dataformat.csv.CsvReadFeature;
@@ -37,7 +40,7 @@ final class TextFile {
     private TextFile() {}
 
     static List<SpreadsheetReader.Row> read(byte[] file) throws IOException {
-        var encoding = EncodingDetector.of(file);
+        var encoding = encodingOf(file);
         var start = new String(file, 0, Math.min(file.length, SAMPLE_BYTES), encoding);
         var sample = start.replace("\uFEFF", "");
         if (MARKUP.matcher(sample).lookingAt()) {
@@ -60,6 +63,21 @@ final class TextFile {
             }
             return rows(text, separator(sample));
         }
+    }
+
+    /// Other encodings are rejected, because they are mostly wrong guesses about a short file.
+    private static Charset encodingOf(byte[] file) throws IOException {
+        return switch (UniversalDetector.detectCharset(new ByteArrayInputStream(file))) {
+            // If it is not UTF-8 after all, MappedFile notices the lost letters.
+            case null -> StandardCharsets.UTF_8;
+            case "UTF-8" -> StandardCharsets.UTF_8;
+            case "UTF-16BE", "UTF-16LE" -> StandardCharsets.UTF_16;
+            // The detector calls a file ASCII although it has no-break spaces.
+            case "WINDOWS-1252", "US-ASCII" -> Charset.forName("windows-1252");
+            // Excel on Korean Windows saves CP949, which adds the rare syllables to EUC-KR.
+            case "EUC-KR" -> Charset.forName("x-windows-949");
+            default -> throw SpreadsheetError.UNREADABLE.problem();
+        };
     }
 
     private static List<SpreadsheetReader.Row> rows(Reader text, char separator) {

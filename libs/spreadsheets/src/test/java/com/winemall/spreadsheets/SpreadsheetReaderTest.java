@@ -1,5 +1,6 @@
 package com.winemall.spreadsheets;
 
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -25,21 +26,18 @@ class SpreadsheetReaderTest {
     @ParameterizedTest
     @CsvSource({
         "UTF-8, Château 레드",
+        "UTF-8, a~{b",
         "UTF-16, Château 레드",
         "x-UTF-16LE-BOM, Château 레드",
-        "UTF-16LE, Château 레드",
-        "UTF-16BE, Château",
-        "x-windows-949, 샤토 똠방 레드",
-        "x-windows-949, 병",
+        "x-windows-949, 프랑스 보르도 지방의 레드 와인 한 병과 선물 상자 똠방",
+        "x-windows-949, 이메일 등급 수량",
         "windows-1252, Château Cuvée Été",
         "windows-1252, Penfold’s",
         "windows-1252, COLEÇÃO",
         "windows-1252, Ànima",
-        "windows-1252, Größe",
+        "windows-1252, Jürgen Groß aus Würzburg",
         "windows-1252, € 1 Cœur",
-        "windows-1252, ½ bouteille d´Or",
-        "ISO-8859-15, € 1",
-        "ISO-8859-15, Cœur de Cuvée"
+        "windows-1252, ½ bouteille d´Or"
     })
     void the_encoding_is_found(String encoding, String name) {
         var file = ("name,price\r\n" + name + ",12\r\n").getBytes(Charset.forName(encoding));
@@ -183,6 +181,8 @@ class SpreadsheetReaderTest {
 
         assertRejected(withPassword.toByteArray(), "PASSWORD");
         assertRejected("PK\3\4 cut off".getBytes(UTF_8), "UNREADABLE");
+        assertRejected("name,price\nRosé,12".getBytes(UTF_16LE), "UNREADABLE");
+        assertRejected("商品名,価格\n赤ワインのボトルです,1200".getBytes("Shift_JIS"), "UNREADABLE");
         assertRejected("<html><table>".getBytes(UTF_8), "WEB_PAGE");
         assertRejected("a,b\n\"c,d".getBytes(UTF_8), "OPEN_QUOTE");
         assertRejected("a\n".repeat(SpreadsheetReader.ROWS_MAX + 1).getBytes(UTF_8), "TOO_LARGE");

@@ -369,7 +369,7 @@ class BankStatementIT {
     }
 
     @Test
-    void an_account_name_and_a_euro_sign_in_latin_9_lose_no_row() {
+    void an_account_name_and_a_euro_sign_in_windows_1252_lose_no_row() {
         var file =
                 "Datum;Description;Amount;Account\n%1$s;x;6900;Main\n%1$s;y;€ 1,00;Main\n%1$s;z;-5;Main";
 
@@ -378,7 +378,7 @@ class BankStatementIT {
                                 upload(
                                         clerk,
                                         file.formatted(today)
-                                                .getBytes(Charset.forName("ISO-8859-15")))))
+                                                .getBytes(Charset.forName("windows-1252")))))
                 .isEqualTo("unmatched 1, notCounted 1, debits 1");
         assertThat(fields(listed("NOT_COUNTED").getFirst(), "decimalAmount", "currency"))
                 .isEqualTo("1.00 EUR");
