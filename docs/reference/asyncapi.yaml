@@ -1338,6 +1338,11 @@ components:
             type: integer
             format: int64
             description: "The discount on these lines, in minor units."
+          savings:
+            type: array
+            items:
+              $ref: "#/components/schemas/NamedSaving"
+            description: "The automatic discounts and the savings of mixed cases, which are part of `discount`; absent if there are none."
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1372,6 +1377,31 @@ components:
             revisedAt: "2026-01-02T03:04:05.006007Z"
             lines: []
             discount: 0
+        - name: discounted
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 5
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            method: PROVIDER
+            amount: 939000
+            paymentDueAt: "2026-01-02T03:04:05.006007Z"
+            revisedAt: "2026-01-02T03:04:05.006007Z"
+            lines:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                title:
+                  en: 샤또 마고 2015
+                unitPrice: 450000
+                quantity: 2
+              - productId: "0199a0b0-0000-7000-8000-000000000004"
+                title:
+                  en: Chablis "Les Clos"
+                unitPrice: 89000
+                quantity: 1
+            discount: 50000
+            savings:
+              - name:
+                  en: Any three
+                amount: 30000
     OrderUpdated:
       name: OrderUpdated
       description: "The order has changed in a way that no other message reports, for example because it was packed or put on hold. It only causes a webhook, and the saga does not read it."
@@ -1707,6 +1737,34 @@ components:
               termsVersion: "2026-01-01"
               replaces: "0199a0b0-0000-7000-8000-000000000001"
               withdrawalDays: 7
+        - name: discounted
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 5
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            units: 3
+            total: 939000
+            paidAt: "2026-01-02T03:04:05.006007Z"
+            purchase:
+              lines:
+                - productId: "0199a0b0-0000-7000-8000-000000000003"
+                  title:
+                    en: 샤또 마고 2015
+                  unitPrice: 450000
+                  quantity: 2
+                - productId: "0199a0b0-0000-7000-8000-000000000004"
+                  title:
+                    en: Chablis "Les Clos"
+                  unitPrice: 89000
+                  quantity: 1
+              discount: 50000
+              toAddress: false
+              withdrawalDays: 7
+              savings:
+                - name:
+                    en: Any three
+                  amount: 30000
+              promoCode: SPRING
         - name: repeated
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -8293,6 +8351,23 @@ components:
             $ref: "#/components/schemas/Part"
           description: The units of each wine in one case.
       description: "A selection of wines at one price, and how many of it the customer orders."
+    NamedSaving:
+      title: NamedSaving
+      type: object
+      required:
+        - name
+        - amount
+      properties:
+        name:
+          title: LocalizedText
+          allOf:
+            - $ref: "#/components/schemas/LocalizedText"
+          description: The name of the discount or the case.
+        amount:
+          type: integer
+          format: int64
+          description: "The saving, in minor units of the shop's currency."
+      description: What a basket or an order saves through one automatic discount or mixed case.
     NewBankAccount:
       title: NewBankAccount
       type: object
@@ -8585,6 +8660,16 @@ components:
           allOf:
             - $ref: "#/components/schemas/PurchaseVat"
           description: The included VAT; absent if no rate was configured at the time of the order.
+        savings:
+          type: array
+          items:
+            $ref: "#/components/schemas/NamedSaving"
+          description: "The automatic discounts and the savings of mixed cases, which are part of `discount`; absent if there are none."
+        promoCode:
+          title: PromoCode
+          allOf:
+            - $ref: "#/components/schemas/PromoCode"
+          description: The promo code; absent unless a part of `discount` comes from it.
       description: "The items and delivery details of a purchase, for the contract that is emailed to the customer."
     PurchaseVat:
       title: PurchaseVat

@@ -24712,7 +24712,8 @@ components:
       - row
     NamedSaving:
       type: object
-      description: What a basket saves through one discount rule or mixed case.
+      description: What a basket or an order saves through one automatic discount
+        or mixed case.
       properties:
         amount:
           type: integer
@@ -24720,7 +24721,7 @@ components:
           description: "The saving, in minor units of the shop's currency."
         name:
           $ref: "#/components/schemas/LocalizedText"
-          description: The name of the rule or the case.
+          description: The name of the discount or the case.
       required:
       - amount
       - name
@@ -26331,15 +26332,47 @@ components:
       type: object
       description: A mixed case in an order.
       properties:
+        caseId:
+          type: string
+          format: uuid
+          description: The mixed case ID.
         name:
           $ref: "#/components/schemas/LocalizedText"
           description: The name of the case.
+        parts:
+          type: array
+          description: The wines in one case.
+          items:
+            $ref: "#/components/schemas/OrderCasePart"
+        price:
+          type: integer
+          format: int64
+          description: "The price of one case, in minor units of the shop's currency.\
+            \ The difference to the prices of its wines is in `savings`."
         quantity:
           type: integer
           format: int32
           description: The number of complete cases.
       required:
+      - caseId
       - name
+      - parts
+      - price
+      - quantity
+    OrderCasePart:
+      type: object
+      description: One wine of an ordered mixed case.
+      properties:
+        productId:
+          type: string
+          format: uuid
+          description: The product ID.
+        quantity:
+          type: integer
+          format: int32
+          description: The number of units in one case.
+      required:
+      - productId
       - quantity
     OrderCheckout:
       type: object
@@ -26654,6 +26687,12 @@ components:
           type: string
           format: uuid
           description: "The original order's ID, if this is a free replacement."
+        requestedCases:
+          type: array
+          description: "The mixed cases that the order was placed with; present only\
+            \ if its stock was never reserved, because it then has no `cases`."
+          items:
+            $ref: "#/components/schemas/RequestedCase"
         saleId:
           type: string
           format: uuid
@@ -30263,6 +30302,21 @@ components:
       - allocation
       - name
       - saleId
+    RequestedCase:
+      type: object
+      description: A mixed case that an order asked for.
+      properties:
+        caseId:
+          type: string
+          format: uuid
+          description: The mixed case ID.
+        quantity:
+          type: integer
+          format: int32
+          description: The number of cases.
+      required:
+      - caseId
+      - quantity
     RequestedLine:
       type: object
       description: "A line item to cancel, refund or replace."

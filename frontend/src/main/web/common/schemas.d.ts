@@ -3073,7 +3073,14 @@ export interface components {
             open: boolean;
         };
         OrderCase: {
+            caseId: string;
             name: components["schemas"]["LocalizedText"];
+            parts: components["schemas"]["OrderCasePart"][];
+            price: number;
+            quantity: number;
+        };
+        OrderCasePart: {
+            productId: string;
             quantity: number;
         };
         OrderCheckout: {
@@ -3149,6 +3156,7 @@ export interface components {
             reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS" | "AMOUNT_MISMATCH";
             refunded?: boolean;
             replaces?: string;
+            requestedCases?: components["schemas"]["RequestedCase"][];
             saleId?: string;
             savings?: components["schemas"]["OrderSaving"][];
             sentToCellarAt?: string;
@@ -3962,6 +3970,10 @@ export interface components {
             allocation: boolean;
             name: string;
             saleId: string;
+        };
+        RequestedCase: {
+            caseId: string;
+            quantity: number;
         };
         RequestedLine: {
             productId: string;

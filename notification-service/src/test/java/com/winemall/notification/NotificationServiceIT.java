@@ -1438,10 +1438,12 @@ class NotificationServiceIT {
 
         ORDERS.send(
                 new OrderEvent.PaymentRequestRevised(
-                        order, 6, customer, method, 20_000, due, null, null, now, List.of(), 0));
+                        order, 6, customer, method, 20_000, due, null, null, now, List.of(), 0,
+                        null));
         ORDERS.send(
                 new OrderEvent.PaymentRequestRevised(
-                        order, 4, customer, method, 90_000, due, null, null, now, List.of(), 0));
+                        order, 4, customer, method, 90_000, due, null, null, now, List.of(), 0,
+                        null));
 
         await().until(() ->
                 jdbc.sql("select exists (select from email where cause = ?)")
@@ -1488,7 +1490,8 @@ class NotificationServiceIT {
                         null,
                         now,
                         List.of(kept),
-                        0));
+                        0,
+                        null));
 
         await().untilAsserted(() ->
                 assertThat(contentsOfOrder())
@@ -1776,6 +1779,7 @@ class NotificationServiceIT {
                         LocalizedText.of("Margaux"),
                         total / units,
                         units);
-        return new Purchase(List.of(line), 0, null, null, null, false, null, null, null, 7, null);
+        return new Purchase(
+                List.of(line), 0, null, null, null, false, null, null, null, 7, null, null, null);
     }
 }

@@ -198,7 +198,19 @@ public final class OtherServices implements AutoCloseable {
     public OrderPaid paid(OrderPlaced order) {
         var purchase =
                 new Purchase(
-                        pricedLines(), 5_000, null, null, null, false, null, null, null, 7, null);
+                        pricedLines(),
+                        5_000,
+                        null,
+                        null,
+                        null,
+                        false,
+                        null,
+                        null,
+                        null,
+                        7,
+                        null,
+                        null,
+                        null);
         return new OrderPaid(
                 order.orderId(), 4, order.customerId(), 2, 55_000, clock.instant(), purchase);
     }

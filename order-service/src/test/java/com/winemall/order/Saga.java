@@ -7,6 +7,7 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
@@ -24,6 +25,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Plays the orchestrator: reads the events of orders from now on, and sends the outcomes that a
 /// test chooses. Their versions grow from backordered to cancelled.
@@ -44,6 +46,16 @@ public final class Saga implements AutoCloseable {
             long discount,
             long deliveryCost,
             Duration window) {
+        return completed(order, lines, discount, deliveryCost, window, null);
+    }
+
+    public static OrderCompleted completed(
+            OrderId order,
+            List<PricedLine> lines,
+            long discount,
+            long deliveryCost,
+            Duration window,
+            @Nullable PriceTerms terms) {
         long subtotal = lines.stream().mapToLong(it -> it.unitPrice() * it.quantity()).sum();
         long total = subtotal - discount + deliveryCost;
         var due = TestClock.now().plus(window).truncatedTo(ChronoUnit.MICROS);
@@ -61,7 +73,7 @@ public final class Saga implements AutoCloseable {
                 null,
                 null,
                 null,
-                null,
+                terms,
                 null);
     }
 

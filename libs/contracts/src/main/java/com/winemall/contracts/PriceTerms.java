@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +66,21 @@ public record PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cas
     public static Map<ProductId, Long> sumByWine(List<Saving> savings) {
         return savings.stream()
                 .collect(Collectors.toMap(Saving::productId, Saving::amount, Long::sum));
+    }
+
+    /// Returns the sum of [#savingsOn] for each rule and mixed case that saves anything.
+    public List<NamedSaving> savingsByName(List<PricedLine> lines) {
+        return sumByName(savingsOn(lines));
+    }
+
+    /// Like [#savingsByName], for a caller that already has the savings of each wine.
+    public static List<NamedSaving> sumByName(List<Saving> savings) {
+        Map<LocalizedText, Long> sums = new LinkedHashMap<>();
+        savings.forEach(it -> sums.merge(it.name(), it.amount(), Long::sum));
+        return sums.entrySet().stream()
+                .filter(it -> it.getValue() != 0)
+                .map(it -> new NamedSaving(it.getKey(), it.getValue()))
+                .toList();
     }
 
     /// Returns the lines as the customer chose them: each complete mixed case as one line at the
@@ -182,7 +198,8 @@ public record PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cas
             return new MixedCase(id, name, price, complete, parts);
         }
 
-        private int unitsOf(ProductId wine) {
+        /// Returns the units of a wine in all of these cases.
+        public int unitsOf(ProductId wine) {
             return parts.stream()
                     .filter(it -> it.productId().equals(wine))
                     .mapToInt(it -> it.quantity() * quantity)

@@ -280,6 +280,8 @@ final class Samples {
                                 null,
                                 null,
                                 7,
+                                null,
+                                null,
                                 null)));
         add(
                 Topics.ORDER_EVENTS,
@@ -296,7 +298,9 @@ final class Samples {
                                 "1 Sejong-daero, Seoul 04524",
                                 null,
                                 7,
-                                new PurchaseVat(BigDecimal.TEN, 85_364))));
+                                new PurchaseVat(BigDecimal.TEN, 85_364),
+                                null,
+                                null)));
         add(
                 Topics.ORDER_EVENTS,
                 "export",
@@ -312,7 +316,9 @@ final class Samples {
                                 "1 Chiyoda, Tokyo 100-0001, JP",
                                 null,
                                 7,
-                                new PurchaseVat(BigDecimal.ZERO, 0, true))));
+                                new PurchaseVat(BigDecimal.ZERO, 0, true),
+                                null,
+                                null)));
 
         add(Topics.ORDER_EVENTS, new PaymentTimedOut(ORDER, 4, LATER));
         add(
@@ -1111,6 +1117,8 @@ final class Samples {
                                 null,
                                 ORDER,
                                 7,
+                                null,
+                                null,
                                 null)));
         add(
                 Topics.ORDER_EVENTS,
@@ -1140,7 +1148,8 @@ final class Samples {
                         new TransferAccount("Hana", "987-654", "Cellar Ltd"),
                         AT,
                         List.of(),
-                        0));
+                        0,
+                        null));
         add(
                 Topics.ORDER_EVENTS,
                 "paid",
@@ -1155,7 +1164,43 @@ final class Samples {
                         null,
                         AT,
                         List.of(),
-                        0));
+                        0,
+                        null));
+        var savings = List.of(new NamedSaving(LocalizedText.of("Any three"), 30_000));
+        add(
+                Topics.ORDER_EVENTS,
+                "discounted",
+                new OrderEvent.PaymentRequestRevised(
+                        ORDER,
+                        5,
+                        CUSTOMER,
+                        PaymentMethod.PROVIDER,
+                        939_000,
+                        AT,
+                        null,
+                        null,
+                        AT,
+                        PRICED_LINES,
+                        50_000,
+                        savings));
+        add(
+                Topics.ORDER_EVENTS,
+                "discounted",
+                paid(
+                        new Purchase(
+                                PRICED_LINES,
+                                50_000,
+                                null,
+                                null,
+                                null,
+                                false,
+                                null,
+                                null,
+                                null,
+                                7,
+                                null,
+                                savings,
+                                new PromoCode("SPRING"))));
         add(Topics.ORDER_EVENTS, new OrderEvent.OrderUpdated(ORDER, 7, AT));
         add(
                 Topics.ORDER_EVENTS,

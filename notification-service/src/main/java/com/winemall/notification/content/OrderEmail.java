@@ -35,8 +35,9 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
             Amount total,
             Instant paymentDueAt,
             boolean reservedAfterWait,
-            @Nullable Boolean won)
-            implements OrderEmail {
+            @Nullable Boolean won,
+            @Nullable List<Discounted.Saving> savings)
+            implements OrderEmail, Discounted {
 
         public PaymentRequest {
             lines = List.copyOf(lines);
@@ -60,7 +61,7 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
         /// Whether the promo code could no longer be used when stock was reserved for the order, so
         /// that the price is higher than expected.
         public boolean isPromoCodeLost() {
-            return promoCode != null && !isDiscounted();
+            return promoCode != null && otherDiscount() == null;
         }
 
         public boolean isDiscounted() {
@@ -264,7 +265,10 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
                 @Personal @Nullable String deliveryAddress,
                 @Nullable OrderId replaces,
                 int withdrawalDays,
-                @Nullable Vat vat) {
+                @Nullable Vat vat,
+                @Nullable List<Discounted.Saving> savings,
+                @Nullable PromoCode promoCode)
+                implements Discounted {
 
             public Contract {
                 lines = List.copyOf(lines);
@@ -272,10 +276,6 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
 
             public Days withdrawalPeriod() {
                 return new Days(withdrawalDays);
-            }
-
-            public boolean isDiscounted() {
-                return discount.units() > 0;
             }
         }
     }

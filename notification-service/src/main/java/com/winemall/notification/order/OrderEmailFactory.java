@@ -1,11 +1,13 @@
 package com.winemall.notification.order;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.NamedSaving;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.Purchase;
 import com.winemall.notification.content.Amount;
+import com.winemall.notification.content.Discounted;
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.FulfilmentEmail;
 import com.winemall.notification.content.Line;
@@ -205,6 +207,8 @@ final class OrderEmailFactory {
                         new Amount(subtotal),
                         "discount",
                         new Amount(request.discount()),
+                        "savings",
+                        Objects.requireNonNullElse(savings(request.savings()), List.of()),
                         "total",
                         new Amount(request.amount()),
                         "paymentDueAt",
@@ -269,7 +273,17 @@ final class OrderEmailFactory {
                 vat == null
                         ? null
                         : new OrderEmail.OrderPaid.Vat(
-                                vat.percent(), new Amount(vat.amount()), vat.export()));
+                                vat.percent(), new Amount(vat.amount()), vat.export()),
+                savings(purchase.savings()),
+                purchase.promoCode());
+    }
+
+    static @Nullable List<Discounted.Saving> savings(@Nullable List<NamedSaving> savings) {
+        return savings == null || savings.isEmpty()
+                ? null
+                : savings.stream()
+                        .map(it -> new Discounted.Saving(it.name(), new Amount(it.amount())))
+                        .toList();
     }
 
     static List<Line> lines(List<PricedLine> lines) {

@@ -43,18 +43,18 @@ final class OutcomeEmailFactory {
     }
 
     private static EmailContent paymentRequest(OrderOutcome.OrderCompleted completed) {
+        var terms = Objects.requireNonNullElse(completed.priceTerms(), PriceTerms.NONE);
         return new PaymentRequest(
                 completed.orderId(),
-                OrderEmailFactory.lines(
-                        Objects.requireNonNullElse(completed.priceTerms(), PriceTerms.NONE)
-                                .itemsOf(completed.lines())),
+                OrderEmailFactory.lines(terms.itemsOf(completed.lines())),
                 completed.promoCode(),
                 new Amount(completed.subtotal()),
                 new Amount(completed.discount()),
                 new Amount(completed.total()),
                 completed.paymentDueAt(),
                 completed.reservedAfterWait(),
-                completed.won());
+                completed.won(),
+                OrderEmailFactory.savings(terms.savingsByName(completed.lines())));
     }
 
     private static EmailContent ended(

@@ -179,6 +179,8 @@ class ContractFileClientIT {
                         null,
                         replaces,
                         7,
+                        null,
+                        null,
                         null);
         var paid =
                 new OrderEmail.OrderPaid(

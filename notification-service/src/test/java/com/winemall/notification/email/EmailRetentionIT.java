@@ -77,6 +77,8 @@ class EmailRetentionIT {
                         "Sejong-daero",
                         null,
                         7,
+                        null,
+                        null,
                         null);
         database.write(
                 Stream.of(new OrderEmail.OrderPaid(order, 1, new Amount(1), in(0), contract))

@@ -50,6 +50,7 @@ public final class SomeEmails {
                     new Amount(2_862_000),
                     DUE,
                     false,
+                    null,
                     null);
 
     public static final CustomerId CUSTOMER =

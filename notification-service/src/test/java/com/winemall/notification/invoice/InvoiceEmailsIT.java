@@ -219,6 +219,8 @@ class InvoiceEmailsIT {
                         null,
                         null,
                         7,
+                        null,
+                        null,
                         null);
         var paid = new OrderEmail.OrderPaid(order, 1, new Amount(90_000), now, contract);
         var to = new Addressee.Customer(customer);

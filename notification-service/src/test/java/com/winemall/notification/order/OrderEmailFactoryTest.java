@@ -59,7 +59,9 @@ class OrderEmailFactoryTest {
     void the_contract_names_the_address_unless_it_could_become_a_link(
             String address, boolean isNamed) {
         var purchase =
-                new Purchase(List.of(), 0, null, null, null, true, null, address, null, 7, null);
+                new Purchase(
+                        List.of(), 0, null, null, null, true, null, address, null, 7, null, null,
+                        null);
 
         var email =
                 OrderEmailFactory.emailOf(
@@ -124,6 +126,7 @@ class OrderEmailFactoryTest {
                                 new Amount(170_000),
                                 NOW,
                                 false,
+                                null,
                                 null));
     }
 
@@ -202,6 +205,7 @@ class OrderEmailFactoryTest {
                                 new Amount(180_000),
                                 NOW,
                                 true,
+                                null,
                                 null));
     }
 
@@ -220,6 +224,8 @@ class OrderEmailFactoryTest {
                         null,
                         null,
                         7,
+                        null,
+                        null,
                         null);
 
         assertThat(
@@ -343,6 +349,7 @@ class OrderEmailFactoryTest {
                         LocalizedText.of("Margaux"),
                         total / units,
                         units);
-        return new Purchase(List.of(line), 0, null, null, null, false, null, null, null, 7, null);
+        return new Purchase(
+                List.of(line), 0, null, null, null, false, null, null, null, 7, null, null, null);
     }
 }

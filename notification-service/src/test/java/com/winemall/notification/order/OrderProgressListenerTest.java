@@ -61,6 +61,8 @@ class OrderProgressListenerTest {
                         null,
                         null,
                         7,
+                        null,
+                        null,
                         null);
         return new OrderEvent.OrderPaid(ORDER, 5, CUSTOMER, 1, 1_000, NOW, purchase);
     }

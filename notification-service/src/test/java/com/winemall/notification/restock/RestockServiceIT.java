@@ -835,7 +835,8 @@ class RestockServiceIT {
                         null,
                         now,
                         List.of(),
-                        0));
+                        0,
+                        null));
 
         await().until(() -> emails(jane, "PAYMENT_REMINDER") == 2);
     }
@@ -1259,6 +1260,7 @@ class RestockServiceIT {
                         LocalizedText.of("Margaux"),
                         total / units,
                         units);
-        return new Purchase(List.of(line), 0, null, null, null, false, null, null, null, 7, null);
+        return new Purchase(
+                List.of(line), 0, null, null, null, false, null, null, null, 7, null, null, null);
     }
 }

@@ -192,6 +192,8 @@ class BulkEmailsIT {
                         "Own Words 1",
                         null,
                         7,
+                        null,
+                        null,
                         null);
         var paid =
                 new OrderEmail.OrderPaid(

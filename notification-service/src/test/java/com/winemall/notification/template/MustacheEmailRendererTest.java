@@ -21,6 +21,7 @@ import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.notification.content.AccountEmail;
 import com.winemall.notification.content.Amount;
+import com.winemall.notification.content.Discounted;
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.EmailKind;
 import com.winemall.notification.content.FulfilmentEmail;
@@ -46,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -325,6 +327,7 @@ class MustacheEmailRendererTest {
                         new Amount(5_000),
                         DUE,
                         false,
+                        null,
                         null);
 
         var email = write(content, JANE);
@@ -415,6 +418,7 @@ class MustacheEmailRendererTest {
                         PAYMENT_REQUEST.subtotal(),
                         DUE,
                         true,
+                        null,
                         null);
 
         assertThat(write(served, JANE).text())
@@ -586,6 +590,7 @@ class MustacheEmailRendererTest {
                         PAYMENT_REQUEST.total(),
                         DUE,
                         true,
+                        null,
                         null);
 
         assertThat(write(content, HANEUL).subject()).contains("기다리시던 와인이 준비되었습니다");
@@ -636,6 +641,8 @@ class MustacheEmailRendererTest {
                                 null,
                                 null,
                                 7,
+                                null,
+                                null,
                                 null));
         var refunded = SomeEmails.refunded(170_000, null, null);
         var shipped =
@@ -720,7 +727,9 @@ class MustacheEmailRendererTest {
                         null,
                         null,
                         7,
-                        new OrderEmail.OrderPaid.Vat(BigDecimal.ZERO, new Amount(0), true));
+                        new OrderEmail.OrderPaid.Vat(BigDecimal.ZERO, new Amount(0), true),
+                        null,
+                        null);
         var paid = new OrderEmail.OrderPaid(ORDER, 14, PAYMENT_REQUEST.total(), DUE, contract);
 
         assertThat(write(paid, JANE).text())
@@ -745,7 +754,9 @@ class MustacheEmailRendererTest {
                         null,
                         7,
                         new OrderEmail.OrderPaid.Vat(
-                                new BigDecimal("5.50"), new Amount(149_204), null));
+                                new BigDecimal("5.50"), new Amount(149_204), null),
+                        null,
+                        null);
         var paid = new OrderEmail.OrderPaid(ORDER, 14, PAYMENT_REQUEST.total(), DUE, contract);
 
         assertThat(write(paid, JANE).text())
@@ -777,6 +788,59 @@ class MustacheEmailRendererTest {
     }
 
     @Test
+    void each_saving_is_named_before_and_after_the_payment() {
+        var savings =
+                List.of(
+                        new Discounted.Saving(
+                                LocalizedText.of("Tour of Italy", "이탈리아 여행"), new Amount(30_000)),
+                        new Discounted.Saving(LocalizedText.of("Any twelve"), new Amount(50_000)));
+        var code = new PromoCode("SPRING");
+        var lines = PAYMENT_REQUEST.lines();
+        var total = PAYMENT_REQUEST.total();
+        var request =
+                new PaymentRequest(
+                        ORDER,
+                        lines,
+                        code,
+                        PAYMENT_REQUEST.subtotal(),
+                        new Amount(100_000),
+                        total,
+                        DUE,
+                        false,
+                        null,
+                        savings);
+        LongFunction<OrderEmail> paid =
+                discount ->
+                        new OrderEmail.OrderPaid(
+                                ORDER,
+                                14,
+                                total,
+                                DUE,
+                                new OrderEmail.OrderPaid.Contract(
+                                        lines,
+                                        new Amount(discount),
+                                        null,
+                                        null,
+                                        null,
+                                        false,
+                                        null,
+                                        null,
+                                        null,
+                                        7,
+                                        null,
+                                        savings,
+                                        code));
+
+        var rows = "Tour of Italy: -₩30,000\nAny twelve: -₩50,000\n";
+        assertThat(write(request, JANE).text())
+                .contains(rows + "Discount (SPRING): -₩20,000\nOrder total");
+        assertThat(write(paid.apply(100_000), JANE).text())
+                .contains(rows + "Discount (SPRING): -₩20,000\nTotal");
+        assertThat(write(paid.apply(80_000), JANE).text()).contains(rows + "Total");
+        assertThat(write(request, HANEUL).text()).contains("이탈리아 여행: -30,000원");
+    }
+
+    @Test
     void the_delivery_cost_is_named_before_and_after_the_payment() {
         var total = new Amount(PAYMENT_REQUEST.total().units() + 3_000);
         var request =
@@ -789,6 +853,7 @@ class MustacheEmailRendererTest {
                         total,
                         DUE,
                         false,
+                        null,
                         null);
         var contract =
                 new OrderEmail.OrderPaid.Contract(
@@ -802,6 +867,8 @@ class MustacheEmailRendererTest {
                         "1 Sejong-daero, Seoul 04524",
                         null,
                         7,
+                        null,
+                        null,
                         null);
         var paid = new OrderEmail.OrderPaid(ORDER, 14, total, DUE, contract);
 
@@ -1058,6 +1125,7 @@ class MustacheEmailRendererTest {
                         new Amount(1),
                         DUE,
                         false,
+                        null,
                         null);
 
         var email = write(content, mallory);
@@ -1204,6 +1272,8 @@ class MustacheEmailRendererTest {
                         null,
                         ORDER,
                         7,
+                        null,
+                        null,
                         null);
         var paid = new OrderEmail.OrderPaid(ORDER, 15, new Amount(0), DUE, contract);
 

@@ -2,6 +2,7 @@ package com.winemall.order.invoices;
 
 import com.winemall.contracts.Language;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.contracts.order.InvoiceKind;
 import com.winemall.contracts.topic.Topics;
@@ -225,7 +226,8 @@ class InvoiceIssuer {
                 delivery,
                 language,
                 mode.get().test(),
-                order.offlinePayment());
+                order.offlinePayment(),
+                Objects.requireNonNullElse(order.billing().basis().priceTerms(), PriceTerms.NONE));
     }
 
     private static Invoice.Delivery delivery(Order order, ShopSettings shop, Language language) {

@@ -2,6 +2,8 @@ package com.winemall.order.invoices;
 
 import com.winemall.contracts.Language;
 import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.PriceTerms;
+import com.winemall.contracts.ProductId;
 import com.winemall.order.backoffice.statement.AmountBreakdown;
 import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.invoices.document.Invoice;
@@ -12,6 +14,7 @@ import com.winemall.settings.ShopSettings;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// @param language the language of new invoices
 /// @param test whether the order was paid in trial mode
 /// @param offlinePayment the recorded money, which has the bank's dates; null if there is none
+/// @param priceTerms the terms that have the order's mixed cases
 public record InvoicedOrder(
         List<Booking> bookings,
         Invoice.Buyer buyer,
@@ -36,7 +40,8 @@ public record InvoicedOrder(
         Invoice.Delivery delivery,
         Language language,
         boolean test,
-        @Nullable OfflinePayment offlinePayment) {
+        @Nullable OfflinePayment offlinePayment,
+        PriceTerms priceTerms) {
 
     private static final Messages TEXTS = Messages.named("orders");
 
@@ -156,6 +161,11 @@ public record InvoicedOrder(
             var predecessor = isMain ? null : earlier;
             var language =
                     predecessor == null ? order.language() : predecessor.content().language();
+            // Some bottles of an order may well be singles, although they would fill a case.
+            var cases =
+                    IssuedDocument.chargesAll(reason)
+                            ? order.priceTerms().completeCasesIn(unitsIn(lines, sign))
+                            : List.<PriceTerms.MixedCase>of();
             var content =
                     new Invoice(
                             kind,
@@ -173,7 +183,7 @@ public record InvoicedOrder(
                             order.delivery(),
                             booking.orderId().number(),
                             new Invoice.Payment(booking.method(), dayOfMoney(reason, booking)),
-                            lines.stream().map(it -> line(it, sign, language)).toList(),
+                            lines.stream().map(it -> line(it, sign, cases, language)).toList(),
                             Invoice.Tax.of(
                                     booking.vatPercent(),
                                     booking.isExport(),
@@ -219,18 +229,38 @@ public record InvoicedOrder(
                     .orElseThrow();
         }
 
-        private static Invoice.Line line(Booking.Line line, int sign, Language language) {
+        private static Map<ProductId, Integer> unitsIn(List<Booking.Line> lines, int sign) {
+            Map<ProductId, Integer> units = new HashMap<>();
+            for (var line : lines) {
+                if (line.subject() instanceof AmountBreakdown.Wine wine) {
+                    units.merge(wine.id(), sign * line.units(), Integer::sum);
+                }
+            }
+            return units;
+        }
+
+        private static List<Invoice.InMixedCase> casesWith(
+                ProductId wine, List<PriceTerms.MixedCase> cases, Language language) {
+            return cases.stream()
+                    .map(it -> new Invoice.InMixedCase(it.name().in(language), it.unitsOf(wine)))
+                    .filter(it -> it.units() > 0)
+                    .toList();
+        }
+
+        private static Invoice.Line line(
+                Booking.Line line, int sign, List<PriceTerms.MixedCase> cases, Language language) {
             long amount = sign * line.amount();
             long vat = sign * line.vat();
             return switch (line.subject()) {
                 case AmountBreakdown.Wine wine ->
                         Invoice.Line.wine(
-                                wine.title().in(language),
-                                wine.packSize(),
-                                sign * line.units(),
-                                wine.unitPrice(),
-                                amount,
-                                vat);
+                                        wine.title().in(language),
+                                        wine.packSize(),
+                                        sign * line.units(),
+                                        wine.unitPrice(),
+                                        amount,
+                                        vat)
+                                .in(casesWith(wine.id(), cases, language));
                 case AmountBreakdown.NoWine.DELIVERY -> Invoice.Line.delivery(amount, vat);
                 case AmountBreakdown.NoWine.OTHER -> Invoice.Line.other(amount, vat);
             };

@@ -7,6 +7,7 @@ import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.backoffice.statement.AmountBreakdown.Wine;
 import com.winemall.order.backoffice.statement.Booking;
@@ -55,6 +56,7 @@ class InvoicedOrderTest {
     private @Nullable String country;
     private boolean hasZoneVat;
     private @Nullable OfflinePayment transfers;
+    private PriceTerms priceTerms = PriceTerms.NONE;
 
     @Test
     void a_payment_gets_an_invoice_and_a_refund_a_credit_note_that_names_it() {
@@ -115,6 +117,25 @@ class InvoicedOrderTest {
         book(Kind.REFUND, ON, -1);
 
         assertThat(issue()).containsExactly("3 CREDIT_NOTE 1200 Jane for 1");
+    }
+
+    @Test
+    void a_document_about_the_whole_order_names_its_mixed_cases() {
+        var parts = List.of(new PriceTerms.Part(BAROLO.id(), 2));
+        var duo =
+                new PriceTerms.MixedCase(
+                        new UUID(3, 3), LocalizedText.of("Duo", "듀오"), 2_000, 2, parts);
+        priceTerms = new PriceTerms(List.of(), List.of(), List.of(duo));
+        book(Kind.PAYMENT, ON, 5);
+        book(Kind.REFUND, ON.plusSeconds(1), -2);
+        issue();
+
+        issue(BISTRO, ON.plusSeconds(2));
+
+        var oneCase = List.of(new Invoice.InMixedCase("듀오", 2));
+        assertThat(issued)
+                .map(it -> it.content().lines().getFirst().mixedCases())
+                .containsExactly(List.of(new Invoice.InMixedCase("듀오", 4)), null, oneCase, oneCase);
     }
 
     @Test
@@ -232,7 +253,8 @@ class InvoicedOrderTest {
                                 new Invoice.Delivery(true, null, null, null),
                                 Language.KOREAN,
                                 false,
-                                transfers)
+                                transfers,
+                                priceTerms)
                         .documentsDue(
                                 issued,
                                 shop,

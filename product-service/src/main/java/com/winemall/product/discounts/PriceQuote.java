@@ -1,14 +1,13 @@
 package com.winemall.product.discounts;
 
 import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.NamedSaving;
 import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PriceTerms.Rule;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -28,15 +27,11 @@ record PriceQuote(
 
     static PriceQuote of(List<PricedLine> lines, PriceTerms terms) {
         var savings = terms.savingsOn(lines);
-        Map<LocalizedText, Long> byName = new LinkedHashMap<>();
-        savings.forEach(it -> byName.merge(it.name(), it.amount(), Long::sum));
         var byWine = PriceTerms.sumByWine(savings);
         return new PriceQuote(
                 lines.stream().mapToLong(it -> it.unitPrice() * it.quantity()).sum(),
-                byName.values().stream().mapToLong(Long::longValue).sum(),
-                byName.entrySet().stream()
-                        .map(it -> new NamedSaving(it.getKey(), it.getValue()))
-                        .toList(),
+                savings.stream().mapToLong(PriceTerms.Saving::amount).sum(),
+                PriceTerms.sumByName(savings),
                 lines.stream()
                         .map(it -> quoted(it, byWine.getOrDefault(it.productId(), 0L), terms))
                         .toList(),
@@ -85,12 +80,6 @@ record PriceQuote(
                 .max()
                 .orElse(0);
     }
-
-    /// What a basket saves through one discount rule or mixed case.
-    ///
-    /// @param name the name of the rule or the case
-    /// @param amount the saving, in minor units of the shop's currency
-    record NamedSaving(LocalizedText name, long amount) {}
 
     /// One wine of a price quote.
     ///

@@ -5,6 +5,7 @@ import static com.winemall.simulation.FacturXValidator.complaintsAboutXmlOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.Language;
+import com.winemall.contracts.PriceTerms;
 import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.invoices.InvoicedOrder;
 import com.winemall.order.invoices.IssuedDocument;
@@ -140,7 +141,8 @@ class InvoiceHistoriesTest {
                             new Invoice.Delivery(false, "김서연", address, null),
                             language,
                             false,
-                            null);
+                            null,
+                            PriceTerms.NONE);
             issued.addAll(
                     order.documentsDue(
                             issued,

@@ -219,6 +219,8 @@ class VipIT {
                         null,
                         null,
                         7,
+                        null,
+                        null,
                         null);
         var order =
                 new OrderPaid(
@@ -459,6 +461,7 @@ class VipIT {
                         LocalizedText.of("Margaux"),
                         total / units,
                         units);
-        return new Purchase(List.of(line), 0, null, null, null, false, null, null, null, 7, null);
+        return new Purchase(
+                List.of(line), 0, null, null, null, false, null, null, null, 7, null, null, null);
     }
 }

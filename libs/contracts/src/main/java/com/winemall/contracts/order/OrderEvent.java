@@ -7,6 +7,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
+import com.winemall.contracts.NamedSaving;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PaymentMethod;
@@ -178,6 +179,8 @@ public sealed interface OrderEvent extends Message {
     /// @param newAccount the new bank account; present only if it has changed
     /// @param lines the order's remaining lines
     /// @param discount the discount on these lines, in minor units
+    /// @param savings the automatic discounts and the savings of mixed cases, which are part of
+    ///   `discount`; absent if there are none
     record PaymentRequestRevised(
             OrderId orderId,
             long version,
@@ -189,7 +192,8 @@ public sealed interface OrderEvent extends Message {
             @Nullable TransferAccount newAccount,
             Instant revisedAt,
             List<PricedLine> lines,
-            long discount)
+            long discount,
+            @Nullable List<NamedSaving> savings)
             implements OrderEvent {
         public PaymentRequestRevised {
             lines = List.copyOf(lines);

@@ -2,8 +2,10 @@ package com.winemall.contracts.order;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.NamedSaving;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.PromoCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /// @param replaces the order whose bottles this one replaces at no charge; otherwise absent
 /// @param withdrawalDays the return period in days, as agreed at the time of the order
 /// @param vat the included VAT; absent if no rate was configured at the time of the order
+/// @param savings the automatic discounts and the savings of mixed cases, which are part of
+///   `discount`; absent if there are none
+/// @param promoCode the promo code; absent unless a part of `discount` comes from it
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Purchase(
         List<PricedLine> lines,
@@ -32,7 +37,9 @@ public record Purchase(
         @Nullable String deliveryAddress,
         @Nullable OrderId replaces,
         int withdrawalDays,
-        @Nullable PurchaseVat vat) {
+        @Nullable PurchaseVat vat,
+        @Nullable List<NamedSaving> savings,
+        @Nullable PromoCode promoCode) {
 
     public Purchase {
         lines = List.copyOf(lines);

@@ -296,6 +296,8 @@ class TimelineIT {
                         "1 Sejong-daero",
                         null,
                         7,
+                        null,
+                        null,
                         null);
 
         mall.publish(

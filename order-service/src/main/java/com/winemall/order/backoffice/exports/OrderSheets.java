@@ -52,6 +52,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -153,9 +154,7 @@ record OrderSheets(OrderFile selection, OrderRepository orders, StaffWorkbook fi
                 status(order),
                 file.buyer(order.customerId()),
                 file.names().email(order.customerId()),
-                order.remainingLines().stream()
-                        .map(it -> it.quantity() + " × " + texts.of(OrderFile.titleOf(it)))
-                        .collect(Collectors.joining("; ")),
+                wines(order),
                 order.bottles().count(),
                 fulfilment == null ? null : texts.of(fulfilment.type()),
                 fulfilment == null ? null : store(fulfilment),
@@ -183,6 +182,37 @@ record OrderSheets(OrderFile selection, OrderRepository orders, StaffWorkbook fi
                 offline == null ? null : texts.of(offline.method()),
                 offline == null ? null : file.money(offline.received()),
                 order.id());
+    }
+
+    /// Lists each mixed case with its wines in brackets, and then the other units.
+    private String wines(Order order) {
+        var cases = order.billing().basis().completeCasesIn(order.lines());
+        List<String> items = new ArrayList<>();
+        for (var mixed : cases) {
+            var contents = counted(order, it -> mixed.unitsOf(it.productId()));
+            items.add(
+                    "%d × %s (%s)"
+                            .formatted(
+                                    mixed.quantity(),
+                                    file.texts().of(mixed.name()),
+                                    String.join("; ", contents)));
+        }
+        items.addAll(
+                counted(
+                        order,
+                        line ->
+                                line.quantity()
+                                        - cases.stream()
+                                                .mapToInt(it -> it.unitsOf(line.productId()))
+                                                .sum()));
+        return String.join("; ", items);
+    }
+
+    private List<String> counted(Order order, ToIntFunction<LineItem> units) {
+        return order.lines().stream()
+                .filter(it -> units.applyAsInt(it) > 0)
+                .map(it -> units.applyAsInt(it) + " × " + file.texts().of(OrderFile.titleOf(it)))
+                .toList();
     }
 
     private void lines(Order order) throws IOException {

@@ -155,6 +155,7 @@ public record Invoice(
     /// @param unitPrice the shelf price of one unit, with VAT and before any discount
     /// @param amount the amount in minor units, including VAT and after discounts
     /// @param vat the part of the amount that is VAT
+    /// @param mixedCases the mixed cases that have units of this line; null if there are none
     public record Line(
             Subject subject,
             @Nullable String title,
@@ -162,19 +163,26 @@ public record Invoice(
             int units,
             long unitPrice,
             long amount,
-            long vat) {
+            long vat,
+            @Nullable List<InMixedCase> mixedCases) {
 
         public static Line wine(
                 String title, int packSize, int units, long unitPrice, long amount, long vat) {
-            return new Line(Subject.WINE, title, packSize, units, unitPrice, amount, vat);
+            return new Line(Subject.WINE, title, packSize, units, unitPrice, amount, vat, null);
         }
 
         public static Line delivery(long amount, long vat) {
-            return new Line(Subject.DELIVERY, null, 1, 0, 0, amount, vat);
+            return new Line(Subject.DELIVERY, null, 1, 0, 0, amount, vat, null);
         }
 
         public static Line other(long amount, long vat) {
-            return new Line(Subject.OTHER, null, 1, 0, 0, amount, vat);
+            return new Line(Subject.OTHER, null, 1, 0, 0, amount, vat, null);
+        }
+
+        public Line in(List<InMixedCase> cases) {
+            return cases.isEmpty()
+                    ? this
+                    : new Line(subject, title, packSize, units, unitPrice, amount, vat, cases);
         }
 
         public long net() {
@@ -189,6 +197,11 @@ public record Invoice(
             OTHER
         }
     }
+
+    /// The units of a line that were sold in a mixed case.
+    ///
+    /// @param name the name of the case in the document's language
+    public record InMixedCase(String name, int units) {}
 
     /// The VAT of all lines.
     ///

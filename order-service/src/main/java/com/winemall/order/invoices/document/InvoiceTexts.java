@@ -73,6 +73,13 @@ record InvoiceTexts(Invoice invoice) {
         if (line.packSize() > 1) {
             details.add(get("line.case", line.packSize()));
         }
+        for (var mixed :
+                Objects.requireNonNullElse(line.mixedCases(), List.<Invoice.InMixedCase>of())) {
+            details.add(
+                    mixed.units() == line.units()
+                            ? get("line.mixedCase", mixed.name())
+                            : get("line.partlyMixedCase", mixed.name(), mixed.units()));
+        }
         long reduction =
                 Integer.signum(line.units())
                         * (Math.multiplyExact(line.unitPrice(), line.units()) - line.amount());

@@ -6,6 +6,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.SaleId;
@@ -25,6 +26,7 @@ import com.winemall.starter.web.Caller;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// An order.
@@ -89,6 +91,8 @@ import org.jspecify.annotations.Nullable;
 /// @param savings the automatic discounts and the savings of mixed cases, which are part of
 ///   `discount`; absent if there are none
 /// @param cases the complete mixed cases, whose bottles are in `lines`; absent if there are none
+/// @param requestedCases the mixed cases that the order was placed with; present only if its stock
+///   was never reserved, because it then has no `cases`
 public record OrderView(
         OrderId id,
         OrderStatus status,
@@ -131,7 +135,8 @@ public record OrderView(
         Instant updatedAt,
         @Nullable CustomerId customerId,
         @Nullable List<OrderSaving> savings,
-        @Nullable List<OrderCase> cases) {
+        @Nullable List<OrderCase> cases,
+        @Nullable List<RequestedCase> requestedCases) {
 
     public static OrderView of(Order order) {
         return view(order, false, false);
@@ -196,7 +201,8 @@ public record OrderView(
                 order.updatedAt(),
                 forStaff ? order.customerId() : null,
                 OrderSaving.allOf(order),
-                OrderCase.allOf(order));
+                OrderCase.allOf(order),
+                RequestedCase.allOf(order));
     }
 
     /// An order's offline payment: at pick-up or by bank transfer.
@@ -290,24 +296,57 @@ public record OrderView(
             var savings = order.billing().basis().savingsByName(order.bill());
             return savings.isEmpty()
                     ? null
-                    : savings.entrySet().stream()
-                            .map(it -> new OrderSaving(it.getKey(), it.getValue()))
-                            .toList();
+                    : savings.stream().map(it -> new OrderSaving(it.name(), it.amount())).toList();
         }
     }
 
     /// A mixed case in an order.
     ///
+    /// @param caseId the mixed case ID
     /// @param name the name of the case
     /// @param quantity the number of complete cases
-    public record OrderCase(LocalizedText name, int quantity) {
+    /// @param price the price of one case, in minor units of the shop's currency. The difference to
+    ///   the prices of its wines is in `savings`
+    /// @param parts the wines in one case
+    public record OrderCase(
+            UUID caseId, LocalizedText name, int quantity, long price, List<OrderCasePart> parts) {
 
         private static @Nullable List<OrderCase> allOf(Order order) {
-            var cases =
-                    order.billing().basis().completeCasesIn(order.lines()).stream()
-                            .map(it -> new OrderCase(it.name(), it.quantity()))
+            var cases = order.billing().basis().completeCasesIn(order.lines());
+            return cases.isEmpty() ? null : cases.stream().map(OrderCase::of).toList();
+        }
+
+        private static OrderCase of(PriceTerms.MixedCase mixed) {
+            var parts =
+                    mixed.parts().stream()
+                            .map(it -> new OrderCasePart(it.productId(), it.quantity()))
                             .toList();
-            return cases.isEmpty() ? null : cases;
+            return new OrderCase(mixed.id(), mixed.name(), mixed.quantity(), mixed.price(), parts);
+        }
+    }
+
+    /// One wine of an ordered mixed case.
+    ///
+    /// @param productId the product ID
+    /// @param quantity the number of units in one case
+    public record OrderCasePart(ProductId productId, int quantity) {}
+
+    /// A mixed case that an order asked for.
+    ///
+    /// @param caseId the mixed case ID
+    /// @param quantity the number of cases
+    public record RequestedCase(UUID caseId, int quantity) {
+
+        private static @Nullable List<RequestedCase> allOf(Order order) {
+            var request = order.checkout().priceRequest();
+            if (request == null
+                    || request.cases().isEmpty()
+                    || order.lines().stream().anyMatch(it -> it.title() != null)) {
+                return null;
+            }
+            return request.cases().stream()
+                    .map(it -> new RequestedCase(it.caseId(), it.quantity()))
+                    .toList();
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PricedLine;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
@@ -106,6 +107,32 @@ class SpreadsheetsIT {
         assertThat(sheet(korean, "주문").getLast()).contains("2 × 가야 바르바레스코 2019; 1 × Barolo");
         assertThat(sheet(path, "Orders").getLast())
                 .contains("2 × Gaja Barbaresco 2019; 1 × Barolo");
+    }
+
+    @Test
+    void the_packing_list_has_a_mixed_case_as_one_item_with_its_wines() throws IOException {
+        var order = shop.placed();
+        var lines =
+                List.of(
+                        new PricedLine(Shop.ALMAVIVA, LocalizedText.of("Almaviva"), 30_000, 2),
+                        new PricedLine(Shop.BAROLO, LocalizedText.of("Cannubi"), 20_000, 1));
+        var parts =
+                List.of(new PriceTerms.Part(Shop.ALMAVIVA, 1), new PriceTerms.Part(Shop.BAROLO, 1));
+        var duo =
+                new PriceTerms.MixedCase(
+                        UUID.randomUUID(), LocalizedText.of("Duo"), 45_000, 1, parts);
+        shop.saga.send(
+                Saga.completed(
+                        order,
+                        lines,
+                        5_000,
+                        0,
+                        Shop.WINDOW,
+                        new PriceTerms(List.of(), List.of(), List.of(duo))));
+        shop.customer.awaitStatus(order, "NOTPAYED");
+
+        assertThat(sheet("/api/orders?scope=all&q=Cannubi", "Orders").getLast())
+                .contains("1 × Duo (1 × Almaviva; 1 × Cannubi); 1 × Almaviva");
     }
 
     @Test

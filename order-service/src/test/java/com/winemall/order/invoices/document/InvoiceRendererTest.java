@@ -70,6 +70,25 @@ class InvoiceRendererTest {
         assertThat(document.xml("number((//BilledQuantity)[1])")).isEqualTo("3");
     }
 
+    @ParameterizedTest
+    @CsvSource({"3, Fait partie du coffret", "2, Dont 2 dans le coffret"})
+    void a_line_names_its_mixed_case(int units, String words) throws Exception {
+        var document =
+                render(
+                        "french-business",
+                        it ->
+                                ((ObjectNode) it.at("/lines/0"))
+                                        .putArray("mixedCases")
+                                        .addObject()
+                                        .put("name", "Découverte")
+                                        .put("units", units));
+
+        assertThat(document.text()).contains(words, "Découverte", "Total TTC 547,20 €");
+        assertThat(document.xml("(//SpecifiedTradeProduct)[1]/Description"))
+                .startsWith(words)
+                .contains("Découverte");
+    }
+
     @Test
     void french_businesses_with_only_a_vat_number_are_named_by_their_siren() throws Exception {
         var document =

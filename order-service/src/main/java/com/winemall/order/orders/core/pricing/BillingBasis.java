@@ -1,11 +1,12 @@
 package com.winemall.order.orders.core.pricing;
 
 import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.NamedSaving;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -139,31 +140,29 @@ public record BillingBasis(
     }
 
     /// Splits the savings of a bill's lines among the rules and mixed cases that they come from.
-    public Map<LocalizedText, Long> savingsByName(Bill bill) {
-        Map<LocalizedText, Long> byName = new LinkedHashMap<>();
+    public List<NamedSaving> savingsByName(Bill bill) {
         if (priceTerms == null || bill.lines().stream().allMatch(it -> it.saving() == 0)) {
-            return byName;
+            return List.of();
         }
         var basis = completedBy(bill);
         var earned = priceTerms.savingsOn(basis.counted(bill.lines()));
-        long retained = 0;
+        List<PriceTerms.Saving> parts = new ArrayList<>();
         for (var line : bill.lines()) {
+            var wine = line.productId();
             long rest = line.saving();
-            var own =
-                    earned.stream().filter(it -> it.productId().equals(line.productId())).toList();
-            for (var saving : own) {
+            for (var saving : earned.stream().filter(it -> it.productId().equals(wine)).toList()) {
                 long part = Math.min(rest, saving.amount());
-                byName.merge(saving.name(), part, Long::sum);
+                parts.add(new PriceTerms.Saving(wine, saving.name(), part));
                 rest -= part;
             }
-            retained += rest;
+            // What is left is a saving that a return would otherwise have taken away.
+            if (rest > 0) {
+                parts.add(
+                        new PriceTerms.Saving(
+                                wine, basis.nameOfFirstSaving(priceTerms, bill), rest));
+            }
         }
-        // What is left is a saving that a return would otherwise have taken away.
-        if (retained > 0) {
-            byName.merge(basis.nameOfFirstSaving(priceTerms, bill), retained, Long::sum);
-        }
-        byName.values().removeIf(it -> it == 0);
-        return byName;
+        return PriceTerms.sumByName(parts);
     }
 
     /// Returns the name of the first saving on the units as they were ordered.

@@ -1,8 +1,10 @@
 package com.winemall.order.orders.core.rules;
 
 import com.winemall.contracts.AdjustedLine;
+import com.winemall.contracts.NamedSaving;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
@@ -21,6 +23,7 @@ import com.winemall.order.orders.core.fulfilment.Store;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.pricing.Bill;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.refunds.Refund;
@@ -138,7 +141,9 @@ final class OrderEvents {
                         deliveryAddress(order, settings),
                         order.replaces(),
                         order.conditions().withdrawalDays(),
-                        order.conditions().vatIn(order.total()));
+                        order.conditions().vatIn(order.total()),
+                        savings(order, order.bill()),
+                        promoCode(order, order.bill()));
         return new OrderPaid(
                 order.id(),
                 order.version(),
@@ -191,8 +196,8 @@ final class OrderEvents {
                 refund.settlement(),
                 adjustment == null ? null : adjustment.message(),
                 inFull,
-                priced(adjustment == null ? ofOrder : adjustment.removed()),
-                isEnded ? List.of() : priced(order.remainingLines()),
+                adjustment == null ? items(order, ofOrder) : priced(adjustment.removed()),
+                isEnded ? List.of() : items(order),
                 ifPositive(
                         adjustment == null
                                 ? order.billing().keptForBox() - order.bill().deliveryCost()
@@ -205,7 +210,7 @@ final class OrderEvents {
                                         order.bill().deliveryCost() - order.billing().keptForBox())
                                 : adjustment.delivery()),
                 order.billing().basis().hasRefundedUnits()
-                        ? priced(order.billing().linesBought())
+                        ? items(order, order.billing().linesBought())
                         : null);
     }
 
@@ -215,7 +220,20 @@ final class OrderEvents {
 
     /// Returns the remaining lines for an email, in which a mixed case is one item.
     static List<PricedLine> items(Order order) {
-        return order.billing().basis().itemsOf(priced(order.remainingLines()));
+        return items(order, order.remainingLines());
+    }
+
+    static List<PricedLine> items(Order order, List<LineItem> lines) {
+        return order.billing().basis().itemsOf(priced(lines));
+    }
+
+    static @Nullable List<NamedSaving> savings(Order order, Bill bill) {
+        var savings = order.billing().basis().savingsByName(bill);
+        return savings.isEmpty() ? null : savings;
+    }
+
+    static @Nullable PromoCode promoCode(Order order, Bill bill) {
+        return bill.couponDiscount() > 0 ? order.checkout().promoCode() : null;
     }
 
     /// An order that was lost before it got its prices can still have a refund.

@@ -89,6 +89,7 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
                         newAccount,
                         batch.now,
                         OrderEvents.items(order),
-                        order.bill().discount()));
+                        order.bill().discount(),
+                        OrderEvents.savings(order, order.bill())));
     }
 }

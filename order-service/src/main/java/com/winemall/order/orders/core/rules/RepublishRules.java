@@ -84,7 +84,9 @@ public record RepublishRules(Order order, OrderBatch batch) {
                         current.deliveryAddress(),
                         current.replaces(),
                         current.withdrawalDays(),
-                        order.conditions().vatIn(payment.amount())));
+                        order.conditions().vatIn(payment.amount()),
+                        OrderEvents.savings(order, bill),
+                        OrderEvents.promoCode(order, bill)));
     }
 
     /// Only the present step is republished, because an earlier pick-up code or tracking number is

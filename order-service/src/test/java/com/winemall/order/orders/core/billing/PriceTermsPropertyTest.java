@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.NamedSaving;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PriceTerms;
@@ -65,8 +66,8 @@ class PriceTermsPropertyTest {
                     .as("seed %d", seed)
                     .allMatch(it -> it.price() >= 0 && it.saving() >= 0 && it.couponShare() >= 0);
             assertThat(
-                            next.basis().savingsByName(next.bill()).values().stream()
-                                    .mapToLong(it -> it)
+                            next.basis().savingsByName(next.bill()).stream()
+                                    .mapToLong(NamedSaving::amount)
                                     .sum())
                     .as("seed %d: the named savings", seed)
                     .isEqualTo(next.bill().lines().stream().mapToLong(LineItem::saving).sum());

@@ -954,7 +954,8 @@ class OfflinePaymentRulesTest {
                                 null,
                                 day(0),
                                 OrderEvents.priced(stored.order.remainingLines()),
-                                stored.order.bill().discount()));
+                                stored.order.bill().discount(),
+                                null));
         assertThat(stored.batch.events()).map(it -> it.version()).doesNotHaveDuplicates();
     }
 
@@ -976,7 +977,8 @@ class OfflinePaymentRulesTest {
                                 null,
                                 day(0),
                                 OrderEvents.priced(stored.order.remainingLines()),
-                                stored.order.bill().discount()));
+                                stored.order.bill().discount(),
+                                null));
     }
 
     @Test

@@ -75,6 +75,7 @@ class OrderBatchTest {
                                 null,
                                 NOON,
                                 OrderEvents.priced(stored.order.remainingLines()),
-                                stored.order.bill().discount()));
+                                stored.order.bill().discount(),
+                                null));
     }
 }

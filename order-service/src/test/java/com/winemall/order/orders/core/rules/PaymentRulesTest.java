@@ -126,6 +126,8 @@ class PaymentRulesTest {
                         null,
                         null,
                         7,
+                        null,
+                        null,
                         null);
         assertThat(it.afterResponse(new Captured()).batch.events())
                 .containsExactly(new OrderPaid(ID, 5, CUSTOMER, 3, TOTAL, NOON, purchase));
