@@ -1953,10 +1953,15 @@ components:
           repriced:
             type: integer
             format: int64
-            description: "The price increase of the remaining items, in minor units, because they no longer reach the coupon minimum or the free delivery threshold; absent if there is none."
+            description: "The price increase of the remaining items, in minor units; absent if there is none."
           promoCodeLapsed:
             type: boolean
             description: "Whether the order has lost all of its discount in this way, so that its coupon is to be returned."
+          repricing:
+            title: Repricing
+            allOf:
+              - $ref: "#/components/schemas/Repricing"
+            description: The reasons for `repriced`.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2028,6 +2033,10 @@ components:
             adjustedAt: "2026-01-02T03:04:05.006007Z"
             repriced: 45000
             promoCodeLapsed: true
+            repricing:
+              savingLost: 0
+              promoCodeLost: 45000
+              deliveryAdded: 0
     AddressChanged:
       name: AddressChanged
       description: "The delivery address, courier note or pick-up store of a paid order changed. An order that was ready for pick-up is being prepared again."
@@ -2539,6 +2548,15 @@ components:
             allOf:
               - $ref: "#/components/schemas/WithdrawalReason"
             description: The return reason; absent means a change of mind.
+          refund:
+            type: integer
+            format: int64
+            description: "What this return adds to the refund of the earlier open ones, in minor units; absent if the event is republished after the return was settled."
+          repricing:
+            title: Repricing
+            allOf:
+              - $ref: "#/components/schemas/Repricing"
+            description: Why the refund is less than the price of the units; absent if it is not.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2572,6 +2590,23 @@ components:
               quantity: 1
             requestedAt: "2026-01-02T03:04:05.006007Z"
             reason: DAMAGED
+        - name: repriced
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 7
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            line:
+              productId: "0199a0b0-0000-7000-8000-000000000003"
+              title:
+                en: Margaux
+              unitPrice: 600000
+              quantity: 1
+            requestedAt: "2026-01-02T03:04:05.006007Z"
+            refund: 555000
+            repricing:
+              savingLost: 45000
+              promoCodeLost: 0
+              deliveryAdded: 0
     WithdrawalEnded:
       name: WithdrawalEnded
       description: A withdrawal has ended without a refund.
@@ -2604,13 +2639,25 @@ components:
             $ref: "#/components/schemas/PricedLine"
           rejected:
             type: boolean
-            description: "True if staff have rejected it, and false if the customer keeps the wine."
+            description: "True if staff have ended it, and false if the customer keeps the wine."
           message:
             type: string
             description: The reason that staff wrote for the customer.
           endedAt:
             type: string
             format: date-time
+          received:
+            type: boolean
+            description: "True if staff have taken the units back, and otherwise absent."
+          repricing:
+            title: Repricing
+            allOf:
+              - $ref: "#/components/schemas/Repricing"
+            description: The price increase of the remaining items that was withheld from the refund.
+          deduction:
+            type: integer
+            format: int64
+            description: "The amount that staff withheld, in minor units; absent if there is none."
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2646,6 +2693,25 @@ components:
               quantity: 1
             rejected: false
             endedAt: "2026-01-02T03:04:05.006007Z"
+        - name: received
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 7
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            line:
+              productId: "0199a0b0-0000-7000-8000-000000000003"
+              title:
+                en: Margaux
+              unitPrice: 600000
+              quantity: 1
+            rejected: true
+            endedAt: "2026-01-02T03:04:05.006007Z"
+            received: true
+            repricing:
+              savingLost: 45000
+              promoCodeLost: 0
+              deliveryAdded: 0
+            deduction: 555000
     OrderReady:
       name: OrderReady
       description: The order is ready for pick-up.
@@ -2857,6 +2923,11 @@ components:
             items:
               $ref: "#/components/schemas/PricedLine"
             description: The units that were paid for; absent if the order still has all of them.
+          repricing:
+            title: Repricing
+            allOf:
+              - $ref: "#/components/schemas/Repricing"
+            description: The reasons for `repriced`.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2963,6 +3034,10 @@ components:
                   en: Chablis "Les Clos"
                 unitPrice: 89000
                 quantity: 1
+            repricing:
+              savingLost: 45000
+              promoCodeLost: 0
+              deliveryAdded: 0
     RefundFailed:
       name: RefundFailed
       description: The payment provider cannot make a refund. Staff have to settle it.
@@ -8694,6 +8769,27 @@ components:
       type: string
       format: uuid
       description: Identifies a request to the supplier.
+    Repricing:
+      title: Repricing
+      type: object
+      required:
+        - savingLost
+        - promoCodeLost
+        - deliveryAdded
+      properties:
+        savingLost:
+          type: integer
+          format: int64
+          description: The automatic discounts and mixed case prices that the items no longer earn.
+        promoCodeLost:
+          type: integer
+          format: int64
+          description: The discount of a promo code whose minimum they no longer meet.
+        deliveryAdded:
+          type: integer
+          format: int64
+          description: "The delivery cost, because they no longer qualify for free delivery."
+      description: "Why the items that a customer keeps cost more after others were removed. The quote, the timeline and the emails all report this one record. Amounts are in minor units."
     Rule:
       title: Rule
       type: object

@@ -5939,7 +5939,7 @@ paths:
         - The order has been shipped or collected, or has ended for another reason.
         - A payment is still in progress after 4 s.
         - The caller is the customer and the order has `sentToCellarAt`.
-        - The remaining items would cost too little to charge, or more than was paid.
+        - The remaining items would cost too little to charge, or no less than was paid.
         - The customer would keep fewer than `minimumBottles`.
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ADMIN`.
@@ -7161,7 +7161,7 @@ paths:
       - ADMIN
     post:
       description: |-
-        Refunds items or an amount. The new refund is `PENDING` or `REFUNDED`. Fails with `NOT_REFUNDABLE` if the order is unpaid or its payment has a dispute that is not `refundable`.
+        Refunds items or an amount. The new refund is `PENDING` or `REFUNDED`. Fails with `NOT_REFUNDABLE` if the order is unpaid or its payment has a dispute that is not `refundable`, or if a lost discount or free delivery leaves nothing to refund.
 
         Without `amount`, the refund is the cost of `lines`, plus delivery if they are the last items in their box. Without `lines`, it reduces the price of the wine `forProductId`, of delivery (`forDelivery: true`), or otherwise of the whole order. That reduction stays with the items kept, so it lowers a later refund only if they cost less than the reduction.
 
@@ -7614,7 +7614,7 @@ paths:
       - ADMIN
     post:
       description: |-
-        Records the customer's withdrawal from a paid order, and confirms its date and time by email. `reason` defaults to `CHANGED_MIND`; `DAMAGED`, `FAULTY` and `WRONG_WINE` count as the shop's fault. An order that has not left the shop gets the hold `WITHDRAWAL`, and the reason is always `CHANGED_MIND`.
+        Records the customer's withdrawal from a paid order, and confirms its date, time and refund by email. `reason` defaults to `CHANGED_MIND`; `DAMAGED`, `FAULTY` and `WRONG_WINE` count as the shop's fault. An order that has not left the shop gets the hold `WITHDRAWAL`, and the reason is always `CHANGED_MIND`.
 
         No deadline applies until delivery is recorded. For 14 days after the deadline, a request is recorded as `late`, and staff decide.
 
@@ -17644,6 +17644,8 @@ paths:
         Records receipt and refunds the items less any `deduction`, unless they were refunded in advance. With a smaller `quantity`, the received units keep this ID and the remainder becomes a separate return.
 
         `reason` overrides the customer's reason, but cannot change who was at fault after an advance refund. After a change of mind, the remaining items may lose their coupon or free delivery, but never cost more than keeping more bottles would. If the shop was at fault, both benefits are kept.
+
+        Fails with `NOT_WITHDRAWABLE` if that loss leaves nothing to refund, unless the items raise the refund of other open returns.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
 
@@ -29683,11 +29685,21 @@ components:
           format: int64
           description: "The discount lost by falling below a minimum or breaking a\
             \ mixed case, in minor units of the shop's currency."
+        promoCodeLost:
+          type: integer
+          format: int64
+          description: "The part of `discountLost` that came from the promo code,\
+            \ in minor units of the shop's currency."
         refund:
           type: integer
           format: int64
           description: "The refund amount, in minor units of the shop's currency;\
             \ 0 for an unpaid order."
+        savingLost:
+          type: integer
+          format: int64
+          description: "The part of `discountLost` that came from automatic discounts\
+            \ and mixed cases, in minor units of the shop's currency."
         shortfall:
           type: integer
           format: int64
@@ -29702,7 +29714,9 @@ components:
       required:
       - deliveryCostAdded
       - discountLost
+      - promoCodeLost
       - refund
+      - savingLost
       - shortfall
       - total
     QuotedLine:
@@ -32926,6 +32940,7 @@ components:
           - COLLECTED
           - WITHDRAWAL_REQUESTED
           - WITHDRAWAL_REJECTED
+          - WITHDRAWAL_NOT_REFUNDED
           - WITHDRAWAL_CANCELLED
         data:
           type: object

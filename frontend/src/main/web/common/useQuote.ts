@@ -31,3 +31,7 @@ export function useQuote(
   }, [key]);
   return result && result.key === key ? result : {};
 }
+
+/** Whether the rest of a paid order would lose benefits that are worth as much as the bottles. */
+export const refundsNothing = ({ refund, discountLost, deliveryCostAdded }: Quote) =>
+  refund === 0 && discountLost + deliveryCostAdded > 0;

@@ -122,6 +122,7 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
         <ul class="preview">
           <li>{text.customerGets({ amount: money(amount) })}</li>
           {repriced > 0 && <li>{text.repriced({ amount: money(repriced) })}</li>}
+          {repriced > 0 && amount === 0 && !isEnd && <li>{text.nothingToRefund}</li>}
           {isEnd && <li>{text.orderEnds}</li>}
         </ul>
       )}

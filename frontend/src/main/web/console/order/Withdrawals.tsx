@@ -7,7 +7,7 @@ import { Field } from "../../common/Field";
 import { money } from "../../common/format";
 import { WithdrawalReasonField } from "../../common/WithdrawalReasonField";
 import { call } from "../../common/session";
-import { useQuote } from "../../common/useQuote";
+import { refundsNothing, useQuote } from "../../common/useQuote";
 import { CustomerMessage, Head, Table } from "../Board";
 import { amountOf, MoneyField } from "../MoneyField";
 import { Section } from "../Section";
@@ -181,6 +181,7 @@ function ReceiptQuote({ of: it, quantity, withdrawalReason }: QuoteProps) {
         <ul class="preview">
           <li>{text.beforeDeduction({ amount: money(quote.refund) })}</li>
           {repriced > 0 && <li>{text.repriced({ amount: money(repriced) })}</li>}
+          {refundsNothing(quote) && <li>{text.receiptRefundsNothing}</li>}
         </ul>
       )}
       <Failure of={problem} />

@@ -1,6 +1,7 @@
 import { orderTexts } from "../../messages/later";
-import type { OrderLine } from "../../common/api";
+import type { OrderLine, Quote } from "../../common/api";
 import { money } from "../../common/format";
+import { refundsNothing } from "../../common/useQuote";
 import { orderedTitleOf } from "../../common/wineTexts";
 import { cancel, isPaid } from "./cancel";
 import { bottlesOf } from "../../common/orderFacts";
@@ -15,6 +16,14 @@ export function CancelLineButton({ line, ...props }: OrderProps & { line: OrderL
   const { quantity, packSize = 1 } = line;
   const max = packSize ? Math.min(quantity, Math.floor(spare / packSize)) : quantity;
   if (max < 1) return null;
+  const isForNothing = (quote: Quote) => isPaid(order) && refundsNothing(quote);
+  const outcomeOf = (quote: Quote) => {
+    if (quote.shortfall > 0) return text.costsMore({ amount: money(quote.shortfall) });
+    if (isForNothing(quote)) return text.costsTheSame;
+    return isPaid(order)
+      ? text.paid({ refund: money(quote.refund) })
+      : text.unpaid({ total: money(quote.total) });
+  };
   return (
     <ReduceLineButton
       order={order}
@@ -24,18 +33,10 @@ export function CancelLineButton({ line, ...props }: OrderProps & { line: OrderL
       label={line.quantity === 1 ? text.cancelWine : text.cancelSome}
       title={text.title({ wine: orderedTitleOf(line) })}
       cancelLabel={text.keep}
-      isPossible={({ shortfall }) => shortfall === 0}
+      isPossible={(quote) => quote.shortfall === 0 && !isForNothing(quote)}
       action={(units) => cancel(props, { lines: [units] })}
     >
-      {({ refund, total, shortfall }) => (
-        <p>
-          {shortfall > 0
-            ? text.costsMore({ amount: money(shortfall) })
-            : isPaid(order)
-              ? text.paid({ refund: money(refund) })
-              : text.unpaid({ total: money(total) })}
-        </p>
-      )}
+      {(quote) => <p>{outcomeOf(quote)}</p>}
     </ReduceLineButton>
   );
 }

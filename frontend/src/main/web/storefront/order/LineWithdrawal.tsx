@@ -10,6 +10,7 @@ import { WithdrawalReasonField } from "../../common/WithdrawalReasonField";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded, type Loaded } from "../../common/useLoaded";
+import { refundsNothing } from "../../common/useQuote";
 import { orderedTitleOf } from "../../common/wineTexts";
 import type { OrderProps } from "./OrderProps";
 import { ReduceLineButton } from "./ReduceLineButton";
@@ -101,13 +102,15 @@ export function LineWithdrawal({ order, reload, line, of }: Props) {
             await Promise.all([of.reload(), reload()]);
           }}
         >
-          {({ refund }) =>
+          {(quote) =>
             // A late request may be declined, so it is promised no refund.
             lastDay && isPast(until) ? (
               <p>{text.late({ day: lastDay })}</p>
             ) : (
               <>
-                <p>{explain({ refund: money(refund) })}</p>
+                <p>
+                  {refundsNothing(quote) ? text.noRefund : explain({ refund: money(quote.refund) })}
+                </p>
                 {lastDay && <p>{text.until({ day: lastDay })}</p>}
               </>
             )

@@ -53,12 +53,13 @@ export function ReduceLineButton({
     order,
     isValid ? { lines: [units], ...(withdrawalReason && { withdrawalReason }) } : undefined,
   );
+  const isRefused = !!quote && isPossible?.(quote) === false;
 
   return (
     <ConfirmButton
       {...words}
       onToggle={(isOpen) => setInput(isOpen ? String(initial) : undefined)}
-      isBlocked={!quote || isPossible?.(quote) === false}
+      isBlocked={!quote || isRefused}
       action={() => action(units)}
     >
       {max > 1 && (
@@ -80,7 +81,7 @@ export function ReduceLineButton({
       )}
       {fields}
       <div class="stack" role="status">
-        {quote && <LostTerms order={order} quote={quote} />}
+        {quote && <LostTerms order={order} quote={quote} isRefused={isRefused} />}
         {quote && children(quote)}
       </div>
       <Failure of={problem} />
@@ -88,18 +89,37 @@ export function ReduceLineButton({
   );
 }
 
-/** Warns that the remaining wine would lose a discount or its free delivery. */
-export function LostTerms({ order, quote }: { order: Order; quote: Quote }) {
+/**
+ * Warns that the remaining wine would lose a discount or its free delivery.
+ *
+ * @param isRefused omits the amounts, which the quote caps at what can be withheld from a refund
+ */
+export function LostTerms({
+  order,
+  quote,
+  isRefused,
+}: {
+  order: Order;
+  quote: Quote;
+  isRefused?: boolean;
+}) {
   const text = orderTexts.shrinking;
   const { losesFreeDelivery } = order.boxId ? delivery.box : text;
-  const losesDiscount = order.savings?.length ? text.losesSaving : text.losesPromoCode;
+  const { savingLost, promoCodeLost, deliveryCostAdded } = quote;
+  const warning = (amount: number, reason: string, withAmount: string) =>
+    amount > 0 && <p class="notice warning">{isRefused ? reason : withAmount}</p>;
   return (
     <>
-      {quote.discountLost > 0 && (
-        <p class="notice warning">{losesDiscount({ discount: money(quote.discountLost) })}</p>
+      {warning(savingLost, text.wouldLoseSaving, text.losesSaving({ discount: money(savingLost) }))}
+      {warning(
+        promoCodeLost,
+        text.wouldLosePromoCode,
+        text.losesPromoCode({ discount: money(promoCodeLost) }),
       )}
-      {quote.deliveryCostAdded > 0 && (
-        <p class="notice warning">{losesFreeDelivery({ cost: money(quote.deliveryCostAdded) })}</p>
+      {warning(
+        deliveryCostAdded,
+        text.wouldLoseFreeDelivery,
+        losesFreeDelivery({ cost: money(deliveryCostAdded) }),
       )}
     </>
   );

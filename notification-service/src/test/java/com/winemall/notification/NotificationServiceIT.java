@@ -434,14 +434,25 @@ class NotificationServiceIT {
     void each_withdrawal_and_its_rejection_is_an_email_once() {
         USERS.send(registered("Jane", "en"));
         var line = new PricedLine(newProduct(), LocalizedText.of("Barolo"), 20_000, 1);
-        var first = new OrderEvent.WithdrawalRequested(order, 6, customer, line, DUE, null);
+        var first =
+                new OrderEvent.WithdrawalRequested(order, 6, customer, line, DUE, null, null, null);
 
         List.<OrderEvent>of(
                         first,
                         first,
-                        new OrderEvent.WithdrawalRequested(order, 7, customer, line, DUE, null),
+                        new OrderEvent.WithdrawalRequested(
+                                order, 7, customer, line, DUE, null, null, null),
                         new OrderEvent.WithdrawalEnded(
-                                order, 8, customer, line, true, "It was opened.", DUE))
+                                order,
+                                8,
+                                customer,
+                                line,
+                                true,
+                                "It was opened.",
+                                DUE,
+                                null,
+                                null,
+                                null))
                 .forEach(ORDERS::send);
 
         sending.await()

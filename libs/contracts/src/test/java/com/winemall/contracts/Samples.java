@@ -347,7 +347,8 @@ final class Samples {
                         850_000,
                         AT,
                         null,
-                        false));
+                        false,
+                        null));
         add(
                 Topics.ORDER_EVENTS,
                 "bare",
@@ -409,7 +410,8 @@ final class Samples {
                         1_200_000,
                         AT,
                         null,
-                        false));
+                        false,
+                        null));
         add(
                 Topics.ORDER_NOTICES,
                 "cases",
@@ -469,20 +471,57 @@ final class Samples {
         add(Topics.ORDER_EVENTS, new OrderEvent.OrderEmailCorrected(ORDER, 7, CUSTOMER, 2, AT));
         add(
                 Topics.ORDER_EVENTS,
-                new OrderEvent.WithdrawalRequested(ORDER, 7, CUSTOMER, returned, AT, null));
+                new OrderEvent.WithdrawalRequested(
+                        ORDER, 7, CUSTOMER, returned, AT, null, null, null));
         add(
                 Topics.ORDER_EVENTS,
                 "damaged",
                 new OrderEvent.WithdrawalRequested(
-                        ORDER, 7, CUSTOMER, returned, AT, WithdrawalReason.DAMAGED));
+                        ORDER, 7, CUSTOMER, returned, AT, WithdrawalReason.DAMAGED, null, null));
         add(
                 Topics.ORDER_EVENTS,
                 new OrderEvent.WithdrawalEnded(
-                        ORDER, 7, CUSTOMER, returned, true, "It was opened.", AT));
+                        ORDER,
+                        7,
+                        CUSTOMER,
+                        returned,
+                        true,
+                        "It was opened.",
+                        AT,
+                        null,
+                        null,
+                        null));
         add(
                 Topics.ORDER_EVENTS,
                 "bare",
-                new OrderEvent.WithdrawalEnded(ORDER, 7, CUSTOMER, returned, false, null, AT));
+                new OrderEvent.WithdrawalEnded(
+                        ORDER, 7, CUSTOMER, returned, false, null, AT, null, null, null));
+        add(
+                Topics.ORDER_EVENTS,
+                "repriced",
+                new OrderEvent.WithdrawalRequested(
+                        ORDER,
+                        7,
+                        CUSTOMER,
+                        returned,
+                        AT,
+                        null,
+                        555_000L,
+                        new Repricing(45_000, 0, 0)));
+        add(
+                Topics.ORDER_EVENTS,
+                "received",
+                new OrderEvent.WithdrawalEnded(
+                        ORDER,
+                        7,
+                        CUSTOMER,
+                        returned,
+                        true,
+                        null,
+                        AT,
+                        true,
+                        new Repricing(45_000, 0, 0),
+                        555_000L));
         add(Topics.ORDER_EVENTS, new ShipmentUndone(ORDER, 7, CUSTOMER, AT));
         add(Topics.ORDER_EVENTS, new OrderDelivered(ORDER, 7, CUSTOMER, AT));
         add(
@@ -515,6 +554,7 @@ final class Samples {
                         null,
                         null,
                         null,
+                        null,
                         null));
         add(
                 Topics.ORDER_EVENTS,
@@ -530,6 +570,7 @@ final class Samples {
                         true,
                         PRICED_LINES,
                         List.of(),
+                        null,
                         null,
                         null,
                         null,
@@ -1019,6 +1060,7 @@ final class Samples {
                         null,
                         null,
                         null,
+                        null,
                         null));
     }
 
@@ -1064,7 +1106,8 @@ final class Samples {
                         850_000,
                         AT,
                         45_000L,
-                        true));
+                        true,
+                        new Repricing(0, 45_000, 0)));
 
         add(
                 Topics.ORDER_EVENTS,
@@ -1083,7 +1126,8 @@ final class Samples {
                         45_000L,
                         3_000L,
                         2_000L,
-                        PRICED_LINES));
+                        PRICED_LINES,
+                        new Repricing(45_000, 0, 0)));
         add(
                 Topics.ORDER_EVENTS,
                 "extended",

@@ -74,13 +74,33 @@ public sealed interface FulfilmentEmail extends EmailContent.AboutOrder {
     /// Directive 2011/83/EU demands this of a shop that takes withdrawals on its pages.
     ///
     /// @param defect the reported defect, or null for a change of mind
+    /// @param refund the refund to expect; absent if the return is already settled
     record WithdrawalConfirmed(
-            OrderId orderId, Line line, Instant requestedAt, @Nullable WithdrawalReason defect)
-            implements FulfilmentEmail {}
+            OrderId orderId,
+            Line line,
+            Instant requestedAt,
+            @Nullable WithdrawalReason defect,
+            @Nullable Amount refund,
+            @Nullable RepricingReasons repricing)
+            implements FulfilmentEmail {
 
-    /// @param rejected true if staff have rejected it, and false if the customer keeps the wine
+        /// Whether the remaining items lose as much as the returned ones cost.
+        public boolean refundsNothing() {
+            return refund != null && refund.units() == 0 && repricing != null;
+        }
+    }
+
+    /// @param rejected true if staff have ended it, and false if the customer keeps the wine
     /// @param message the reason that staff wrote for the customer
+    /// @param received true if staff have taken the wine back, and no refund is due
+    /// @param deduction the amount that staff withheld
     record WithdrawalEnded(
-            OrderId orderId, Line line, boolean rejected, @Personal @Nullable String message)
+            OrderId orderId,
+            Line line,
+            boolean rejected,
+            @Personal @Nullable String message,
+            @Nullable Boolean received,
+            @Nullable RepricingReasons repricing,
+            @Nullable Amount deduction)
             implements FulfilmentEmail {}
 }

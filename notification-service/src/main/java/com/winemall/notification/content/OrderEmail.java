@@ -284,11 +284,11 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
     /// @param message the staff message to the customer
     /// @param removed the wines that are refunded
     /// @param kept the wines that the order still has
-    /// @param repriced the amount withheld because the remaining order lost its promo code or free
-    ///   delivery
+    /// @param repriced the amount withheld because the remaining items cost more
     /// @param deduction the amount that staff withheld
     /// @param delivery the part of the amount that is for the delivery
     /// @param bought the wines that were paid for
+    /// @param repricing the reasons for `repriced`
     record OrderRefunded(
             OrderId orderId,
             Amount amount,
@@ -299,7 +299,8 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
             @Nullable Amount repriced,
             @Nullable Amount deduction,
             @Nullable Amount delivery,
-            List<Line> bought)
+            List<Line> bought,
+            @Nullable RepricingReasons repricing)
             implements OrderEmail {}
 
     /// Brings an invoice or a credit note.

@@ -12,6 +12,7 @@ import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.FulfilmentEmail;
 import com.winemall.notification.content.Line;
 import com.winemall.notification.content.OrderEmail;
+import com.winemall.notification.content.RepricingReasons;
 import com.winemall.notification.content.StaffEmail;
 import com.winemall.notification.email.OrderReminderRepository;
 import java.text.Normalizer;
@@ -59,7 +60,8 @@ final class OrderEmailFactory {
                                     amountIfAny(it.repriced()),
                                     amountIfAny(it.deduction()),
                                     amountIfAny(it.delivery()),
-                                    lines(Objects.requireNonNullElse(it.bought(), List.of()))));
+                                    lines(Objects.requireNonNullElse(it.bought(), List.of())),
+                                    RepricingReasons.of(it.repricing())));
             case OrderEvent.OrderShipped it ->
                     new ToCustomer(
                             it.customerId(),
@@ -101,12 +103,20 @@ final class OrderEmailFactory {
                                     it.requestedAt(),
                                     it.reason() != null && it.reason().isMerchantFault()
                                             ? it.reason()
-                                            : null));
+                                            : null,
+                                    amountIfAny(it.refund()),
+                                    RepricingReasons.of(it.repricing())));
             case OrderEvent.WithdrawalEnded it ->
                     new ToCustomer(
                             it.customerId(),
                             new FulfilmentEmail.WithdrawalEnded(
-                                    it.orderId(), line(it.line()), it.rejected(), it.message()));
+                                    it.orderId(),
+                                    line(it.line()),
+                                    it.rejected(),
+                                    it.message(),
+                                    it.received(),
+                                    RepricingReasons.of(it.repricing()),
+                                    amountIfAny(it.deduction())));
             case OrderEvent.OrderReady it -> new ToCustomer(it.customerId(), ready(it, false));
             case OrderEvent.OrderCollected it ->
                     new ToCustomer(

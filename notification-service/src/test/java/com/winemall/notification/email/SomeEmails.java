@@ -77,7 +77,8 @@ public final class SomeEmails {
                 null,
                 null,
                 null,
-                List.of());
+                List.of(),
+                null);
     }
 
     /// An email about an order of its own.

@@ -241,7 +241,7 @@ class OrderEmailFactoryTest {
                         OrderEmailFactory.emailOf(
                                 new OrderRefunded(
                                         order, 6, customer, 90_000, NOW, null, null, false,
-                                        List.of(), List.of(), null, null, null, null)))
+                                        List.of(), List.of(), null, null, null, null, null)))
                 .isEqualTo(
                         new OrderEmailFactory.ToCustomer(
                                 customer,
@@ -255,7 +255,8 @@ class OrderEmailFactoryTest {
                                         null,
                                         null,
                                         null,
-                                        List.of())));
+                                        List.of(),
+                                        null)));
         assertThat(
                         OrderEmailFactory.emailOf(
                                 new OrderShipped(

@@ -15,6 +15,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.ReplenishmentId;
+import com.winemall.contracts.Repricing;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.Units;
 import com.winemall.contracts.WithdrawalReason;
@@ -32,6 +33,7 @@ import com.winemall.notification.content.OrderEmail;
 import com.winemall.notification.content.OrderEmail.OutOfStock;
 import com.winemall.notification.content.OrderEmail.PaymentRequest;
 import com.winemall.notification.content.Quantity;
+import com.winemall.notification.content.RepricingReasons;
 import com.winemall.notification.content.StaffEmail;
 import com.winemall.notification.email.EmailSettings;
 import com.winemall.notification.email.SomeEmails;
@@ -81,9 +83,11 @@ class MustacheEmailRendererTest {
         var line = new Line(LocalizedText.of("Barolo", "바롤로"), new Amount(600_000), 2, 6);
         var confirmed =
                 new FulfilmentEmail.WithdrawalConfirmed(
-                        ORDER, line, Instant.parse("2026-12-04T05:07:00Z"), null);
-        var rejected = new FulfilmentEmail.WithdrawalEnded(ORDER, line, true, "It was opened.");
-        var kept = new FulfilmentEmail.WithdrawalEnded(ORDER, line, false, null);
+                        ORDER, line, Instant.parse("2026-12-04T05:07:00Z"), null, null, null);
+        var rejected =
+                new FulfilmentEmail.WithdrawalEnded(
+                        ORDER, line, true, "It was opened.", null, null, null);
+        var kept = new FulfilmentEmail.WithdrawalEnded(ORDER, line, false, null, null, null, null);
 
         assertThat(write(confirmed, JANE).text())
                 .contains("Wine: Barolo, 2 cases of 6 bottles")
@@ -1159,10 +1163,10 @@ class MustacheEmailRendererTest {
                                 ORDER, "CJ", false, List.of(new Parcel("1", null)), lines),
                         new OrderEmail.OrderRefunded(
                                 ORDER, price, null, null, lines, List.of(), null, null, null,
-                                List.of()),
+                                List.of(), null),
                         new OrderEmail.OrderRefunded(
                                 ORDER, price, null, null, List.of(), lines, null, null, null,
-                                List.of()),
+                                List.of(), null),
                         new StaffEmail.NewOrder(ORDER, price, lines, null, true),
                         new OutOfStock(ORDER, List.of(new Shortage(WINE, title, 3, 1))),
                         new NoticeEmail.Restock(WINE, title, 3),
@@ -1211,10 +1215,15 @@ class MustacheEmailRendererTest {
                         new Amount(3_000),
                         new Amount(5_000),
                         null,
-                        List.of());
+                        List.of(),
+                        RepricingReasons.of(new Repricing(3_000, 0, 0)));
 
         assertThat(write(refunded, JANE).text())
-                .contains("refund was reduced by ₩3,000", "deducted ₩5,000");
+                .contains(
+                        "refund was reduced by ₩3,000",
+                        "lose a saving of ₩3,000",
+                        "deducted ₩5,000")
+                .doesNotContain("promo code", "free delivery");
         assertThat(write(refunded, JANE).html())
                 .contains("refund was reduced by ₩3,000", "deducted ₩5,000");
         assertThat(write(refunded, HANEUL).text()).contains("3,000원을 제외하고", "5,000원을 차감");
@@ -1222,11 +1231,35 @@ class MustacheEmailRendererTest {
     }
 
     @Test
+    void a_return_that_refunds_nothing_says_so_and_why_before_the_wine_is_sent_and_at_the_end() {
+        var line = PAYMENT_REQUEST.lines().getFirst();
+        var lost = RepricingReasons.of(new Repricing(18_000, 0, 0));
+        var nothing =
+                new FulfilmentEmail.WithdrawalConfirmed(
+                        ORDER, line, DUE, null, new Amount(0), lost);
+        var less =
+                new FulfilmentEmail.WithdrawalConfirmed(
+                        ORDER, line, DUE, null, new Amount(16_000), lost);
+        var received =
+                new FulfilmentEmail.WithdrawalEnded(ORDER, line, true, null, true, lost, null);
+
+        assertThat(write(nothing, JANE).text())
+                .contains("Expected refund: ₩0", "lose a saving of ₩18,000", "keep the bottles")
+                .doesNotContain("We will refund you", "bring or send");
+        assertThat(write(less, JANE).text()).contains("Expected refund: ₩16,000", "bring or send");
+        assertThat(write(received, JANE).subject()).endsWith("We have received your return");
+        assertThat(write(received, JANE).text())
+                .contains("no refund is due", "lose a saving of ₩18,000")
+                .doesNotContain("cannot accept");
+    }
+
+    @Test
     void the_shop_pays_the_return_shipping_only_for_its_own_fault() {
         var line = PAYMENT_REQUEST.lines().getFirst();
         var leaking =
-                new FulfilmentEmail.WithdrawalConfirmed(ORDER, line, DUE, WithdrawalReason.DAMAGED);
-        var unwanted = new FulfilmentEmail.WithdrawalConfirmed(ORDER, line, DUE, null);
+                new FulfilmentEmail.WithdrawalConfirmed(
+                        ORDER, line, DUE, WithdrawalReason.DAMAGED, null, null);
+        var unwanted = new FulfilmentEmail.WithdrawalConfirmed(ORDER, line, DUE, null, null, null);
 
         assertThat(write(leaking, JANE).text())
                 .contains("Reason: The wine arrived broken or leaking.", "at our expense")
@@ -1251,7 +1284,8 @@ class MustacheEmailRendererTest {
                         null,
                         null,
                         delivery,
-                        PAYMENT_REQUEST.lines());
+                        PAYMENT_REQUEST.lines(),
+                        null);
 
         assertThat(write(refunded, JANE).text())
                 .contains("Includes delivery: ₩3,000", "Original order", "12 × Riesling Kabinett");

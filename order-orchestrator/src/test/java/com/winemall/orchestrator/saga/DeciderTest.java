@@ -664,6 +664,7 @@ class DeciderTest {
                                         null,
                                         null,
                                         null,
+                                        null,
                                         null))
                         .saga();
 
@@ -693,6 +694,7 @@ class DeciderTest {
                                 false,
                                 List.of(),
                                 List.of(),
+                                null,
                                 null,
                                 null,
                                 null,

@@ -98,7 +98,8 @@ class HoldAdjustmentsTest {
                         30_000,
                         NOON,
                         500L,
-                        true);
+                        true,
+                        null);
 
         var decision = event(completed.saga(), lapsed);
 
@@ -159,7 +160,8 @@ class HoldAdjustmentsTest {
                 30_000,
                 NOON,
                 null,
-                false);
+                false,
+                null);
     }
 
     private Decision event(Saga saga, OrderEvent event) {

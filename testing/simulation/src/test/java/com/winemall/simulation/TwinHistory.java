@@ -93,20 +93,29 @@ final class TwinHistory {
 
     private void refundOneByOne(OrderNotes copy, Bottles bottles, WithdrawalReason reason) {
         for (var wine : bottles.wines()) {
-            var one =
-                    new AdjustOrder(
-                            Bottles.of(wine, 1).lines(),
-                            null,
-                            "A reason",
-                            null,
-                            true,
-                            new AmountFor.WholeOrder(),
-                            false,
-                            reason);
             for (int left = bottles.count(wine); left > 0; left--) {
-                shop.change(copy.id, it -> it.adjustments().refund(one));
+                // The shop refuses a step that refunds nothing, unless its amount is stated.
+                if (refundOne(copy, wine, reason, null)
+                        instanceof AdjustOrder.Outcome.NotPossible) {
+                    refundOne(copy, wine, reason, 0L);
+                }
             }
         }
+    }
+
+    private AdjustOrder.Outcome refundOne(
+            OrderNotes copy, Wine wine, WithdrawalReason reason, Long amount) {
+        var one =
+                new AdjustOrder(
+                        Bottles.of(wine, 1).lines(),
+                        amount,
+                        "A reason",
+                        null,
+                        true,
+                        new AmountFor.WholeOrder(),
+                        false,
+                        reason);
+        return shop.change(copy.id, it -> it.adjustments().refund(one));
     }
 
     long cost() {

@@ -186,6 +186,7 @@ class VipIT {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -200,7 +201,8 @@ class VipIT {
                 1_000,
                 Instant.now(),
                 null,
-                false);
+                false,
+                null);
     }
 
     @Test
@@ -253,7 +255,8 @@ class VipIT {
                 1_000,
                 Instant.now(),
                 null,
-                false);
+                false,
+                null);
     }
 
     @Test

@@ -15,6 +15,7 @@ import com.winemall.contracts.PriceRequest;
 import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.Repricing;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.WithdrawalReason;
@@ -337,10 +338,11 @@ public sealed interface OrderEvent extends Message {
     ///   are for sale again
     /// @param remaining the remaining quantity of each wine
     /// @param total the remaining total, in minor units
-    /// @param repriced the price increase of the remaining items, in minor units, because they no
-    ///   longer reach the coupon minimum or the free delivery threshold; absent if there is none
+    /// @param repriced the price increase of the remaining items, in minor units; absent if there
+    ///   is none
     /// @param promoCodeLapsed whether the order has lost all of its discount in this way, so that
     ///   its coupon is to be returned
+    /// @param repricing the reasons for `repriced`
     record OrderAdjusted(
             OrderId orderId,
             long version,
@@ -350,7 +352,8 @@ public sealed interface OrderEvent extends Message {
             long total,
             Instant adjustedAt,
             @Nullable Long repriced,
-            boolean promoCodeLapsed)
+            boolean promoCodeLapsed,
+            @Nullable Repricing repricing)
             implements OrderEvent {
         public OrderAdjusted {
             removed = List.copyOf(removed);
@@ -442,19 +445,27 @@ public sealed interface OrderEvent extends Message {
     /// The customer exercised the right of withdrawal for these units, and will return them.
     ///
     /// @param reason the return reason; absent means a change of mind
+    /// @param refund what this return adds to the refund of the earlier open ones, in minor units;
+    ///   absent if the event is republished after the return was settled
+    /// @param repricing why the refund is less than the price of the units; absent if it is not
     record WithdrawalRequested(
             OrderId orderId,
             long version,
             CustomerId customerId,
             PricedLine line,
             Instant requestedAt,
-            @Nullable WithdrawalReason reason)
+            @Nullable WithdrawalReason reason,
+            @Nullable Long refund,
+            @Nullable Repricing repricing)
             implements OrderEvent {}
 
     /// A withdrawal has ended without a refund.
     ///
-    /// @param rejected true if staff have rejected it, and false if the customer keeps the wine
+    /// @param rejected true if staff have ended it, and false if the customer keeps the wine
     /// @param message the reason that staff wrote for the customer
+    /// @param received true if staff have taken the units back, and otherwise absent
+    /// @param repricing the price increase of the remaining items that was withheld from the refund
+    /// @param deduction the amount that staff withheld, in minor units; absent if there is none
     record WithdrawalEnded(
             OrderId orderId,
             long version,
@@ -462,7 +473,10 @@ public sealed interface OrderEvent extends Message {
             PricedLine line,
             boolean rejected,
             @Nullable String message,
-            Instant endedAt)
+            Instant endedAt,
+            @Nullable Boolean received,
+            @Nullable Repricing repricing,
+            @Nullable Long deduction)
             implements OrderEvent {}
 
     /// The order is ready for pick-up.
@@ -503,6 +517,7 @@ public sealed interface OrderEvent extends Message {
     ///   units; absent if there is none
     /// @param delivery the part of the amount that is for the delivery; absent if there is none
     /// @param bought the units that were paid for; absent if the order still has all of them
+    /// @param repricing the reasons for `repriced`
     record OrderRefunded(
             OrderId orderId,
             long version,
@@ -517,7 +532,8 @@ public sealed interface OrderEvent extends Message {
             @Nullable Long repriced,
             @Nullable Long deduction,
             @Nullable Long delivery,
-            @Nullable List<PricedLine> bought)
+            @Nullable List<PricedLine> bought,
+            @Nullable Repricing repricing)
             implements OrderEvent {
         public OrderRefunded {
             removed = List.copyOf(removed);

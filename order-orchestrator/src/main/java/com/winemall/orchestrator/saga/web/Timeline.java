@@ -270,12 +270,7 @@ final class Timeline {
             }
             case OrderAddedToBox it -> append(TimelineCode.ADDED_TO_BOX, it.boxId().number());
             // Each withdrawal gets an entry, even if it equals the one before it.
-            case WithdrawalRequested it ->
-                    entries.add(
-                            entry(
-                                    TimelineCode.WITHDRAWAL_REQUESTED,
-                                    it.line().quantity(),
-                                    texts.of(it.line().title())));
+            case WithdrawalRequested it -> entries.add(withdrawalRequested(it));
             case WithdrawalEnded it -> entries.add(withdrawalEnded(it));
             case OrderCollected _ -> append(TimelineCode.COLLECTED);
             case OrderDelivered _ -> append(TimelineCode.DELIVERED);
@@ -342,6 +337,12 @@ final class Timeline {
         entries.add(entry);
     }
 
+    private TimelineEntry withdrawalRequested(WithdrawalRequested request) {
+        var line = request.line();
+        return entry(TimelineCode.WITHDRAWAL_REQUESTED, line.quantity(), texts.of(line.title()))
+                .followedBy(texts.expectedRefund(request.refund(), request.repricing()));
+    }
+
     private TimelineEntry withdrawalEnded(WithdrawalEnded ended) {
         int quantity = ended.line().quantity();
         var title = texts.of(ended.line().title());
@@ -349,7 +350,16 @@ final class Timeline {
             return entry(TimelineCode.WITHDRAWAL_CANCELLED, quantity, title);
         }
         var message = ended.message();
-        var entry = entry(TimelineCode.WITHDRAWAL_REJECTED, quantity, title, message);
+        var code =
+                Boolean.TRUE.equals(ended.received())
+                        ? TimelineCode.WITHDRAWAL_NOT_REFUNDED
+                        : TimelineCode.WITHDRAWAL_REJECTED;
+        var entry = entry(code, quantity, title, message);
+        if (ended.deduction() != null) {
+            entry =
+                    entry.followedBy(
+                            texts.sentence("withdrawal.deduction", texts.money(ended.deduction())));
+        }
         return message == null ? entry : entry.followedBy(message);
     }
 
@@ -365,6 +375,7 @@ final class Timeline {
         if (adjusted.repriced() != null) {
             sentences.add(texts.sentence("order.repriced", texts.money(adjusted.repriced())));
         }
+        sentences.addAll(texts.reasons(adjusted.repricing()));
         sentences.add(texts.sentence("order.rest", texts.money(adjusted.total())));
         append(
                 entryWithDetail(

@@ -75,6 +75,7 @@ enum TimelineCode {
 
     WITHDRAWAL_REQUESTED("WITHDRAWAL", WAITING, "quantity", "title"),
     WITHDRAWAL_REJECTED("WITHDRAWAL", REJECTED, "quantity", "title", "message"),
+    WITHDRAWAL_NOT_REFUNDED("WITHDRAWAL", DONE, "quantity", "title", "message"),
     WITHDRAWAL_CANCELLED("WITHDRAWAL", ENDED, "quantity", "title");
 
     final String step;

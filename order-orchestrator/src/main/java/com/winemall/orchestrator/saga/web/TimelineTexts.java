@@ -2,14 +2,18 @@ package com.winemall.orchestrator.saga.web;
 
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.Repricing;
 import com.winemall.settings.Messages;
 import com.winemall.settings.ShopCurrency;
 import com.winemall.settings.WineTitles;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The sentences of the timeline in one language, from `messages/timeline.properties`.
 record TimelineTexts(Language language, ZoneId zone, ShopCurrency currency) {
@@ -37,6 +41,37 @@ record TimelineTexts(Language language, ZoneId zone, ShopCurrency currency) {
 
     String sentence(String key, Object... values) {
         return TEXTS.get(language, key, values);
+    }
+
+    /// Returns a sentence for each benefit that the remaining items lose.
+    List<String> reasons(@Nullable Repricing repricing) {
+        if (repricing == null) {
+            return List.of();
+        }
+        return Stream.of(
+                        Map.entry("order.savingLost", repricing.savingLost()),
+                        Map.entry("order.promoCodeLost", repricing.promoCodeLost()),
+                        Map.entry("order.deliveryAdded", repricing.deliveryAdded()))
+                .filter(it -> it.getValue() > 0)
+                .map(it -> sentence(it.getKey(), money(it.getValue())))
+                .toList();
+    }
+
+    /// Says what a requested return will refund, and why that is less than its price.
+    String expectedRefund(@Nullable Long refund, @Nullable Repricing repricing) {
+        if (refund == null) {
+            return sentence("withdrawal.refundUnknown");
+        }
+        List<String> sentences = new ArrayList<>();
+        sentences.add(
+                refund == 0 && repricing != null
+                        ? sentence("withdrawal.noRefund")
+                        : sentence("withdrawal.refund", money(refund)));
+        if (repricing != null) {
+            sentences.add(sentence("order.repriced", money(repricing.total())));
+            sentences.addAll(reasons(repricing));
+        }
+        return String.join(" ", sentences);
     }
 
     String of(LocalizedText text) {

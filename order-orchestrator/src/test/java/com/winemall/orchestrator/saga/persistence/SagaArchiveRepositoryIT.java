@@ -141,7 +141,7 @@ class SagaArchiveRepositoryIT {
         var left = List.of(new AdjustedLine(WINE, 1, 0));
 
         archiveAfter(91);
-        handle(new WithdrawalRequested(id, 5, order.customerId(), BOTTLE, now, null));
+        handle(new WithdrawalRequested(id, 5, order.customerId(), BOTTLE, now, null, null, null));
         archiveAfter(91);
         var adjusted =
                 handle(
@@ -154,7 +154,8 @@ class SagaArchiveRepositoryIT {
                                 27_500,
                                 now,
                                 null,
-                                false));
+                                false,
+                                null));
         archiveAfter(91);
         var adjustments = queries.adjustments(List.of(id));
         handle(new PaymentChargedBack(id, 7, 1_000, false, now));

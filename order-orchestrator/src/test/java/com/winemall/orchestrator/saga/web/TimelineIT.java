@@ -259,9 +259,11 @@ class TimelineIT {
         mall.publish(shipped(order, 5));
         mall.publish(new OrderEvent.OrderDelivered(id, 6, customer, now));
         mall.publish(new OrderEvent.DeliveryUndone(id, 7, customer, now));
-        mall.publish(new OrderEvent.WithdrawalRequested(id, 8, customer, line, now, null));
         mall.publish(
-                new OrderEvent.WithdrawalEnded(id, 9, customer, line, true, "It was opened.", now));
+                new OrderEvent.WithdrawalRequested(id, 8, customer, line, now, null, null, null));
+        mall.publish(
+                new OrderEvent.WithdrawalEnded(
+                        id, 9, customer, line, true, "It was opened.", now, null, null, null));
 
         assertThat(timeline(order, 10))
                 .endsWith(
@@ -785,7 +787,8 @@ class TimelineIT {
                             0,
                             clock.instant(),
                             null,
-                            false));
+                            false,
+                            null));
         }
         var admin = "Bearer " + TestTokens.admin(someone());
         await().untilAsserted(() ->
@@ -820,6 +823,7 @@ class TimelineIT {
                 false,
                 List.of(),
                 List.of(),
+                null,
                 null,
                 null,
                 null,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.PromoCodeProblem;
+import com.winemall.contracts.Repricing;
 import com.winemall.settings.ShopCurrency;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -45,6 +46,26 @@ class TimelineTextsTest {
         assertThat(english.sentence(code, data, Instant.EPOCH)).isEqualTo("You paid 55,000 won.");
         assertThat(korean.sentence(code, data, Instant.EPOCH)).isEqualTo("55,000원을 결제했습니다.");
         assertThat(inEuros.sentence(code, data, Instant.EPOCH)).isEqualTo("You paid €550.00.");
+    }
+
+    @Test
+    void only_the_benefits_that_were_lost_are_given_as_reasons() {
+        assertThat(english.reasons(new Repricing(18_000, 0, 0)))
+                .containsExactly(
+                        "They no longer qualify for an automatic discount or a mixed case price (18,000 won).");
+        assertThat(english.reasons(new Repricing(0, 9_000, 3_000)))
+                .containsExactly(
+                        "They no longer meet the minimum for your promo code (9,000 won).",
+                        "They no longer qualify for free delivery (3,000 won).");
+    }
+
+    @Test
+    void a_return_is_promised_only_the_refund_that_it_will_get() {
+        assertThat(english.expectedRefund(20_000L, null))
+                .isEqualTo("We will refund 20,000 won once we receive the wine.");
+        assertThat(english.expectedRefund(0L, new Repricing(18_000, 0, 0)))
+                .startsWith("This return alone would refund nothing")
+                .endsWith("an automatic discount or a mixed case price (18,000 won).");
     }
 
     /// [Timeline] puts the sentences of the excluded codes together from several texts.

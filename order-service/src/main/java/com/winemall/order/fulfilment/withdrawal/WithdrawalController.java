@@ -110,8 +110,8 @@ class WithdrawalController {
             summary = "Request a return",
             description =
                     """
-                    Records the customer's withdrawal from a paid order, and confirms its date and
-                    time by email. `reason` defaults to `CHANGED_MIND`; `DAMAGED`, `FAULTY` and
+                    Records the customer's withdrawal from a paid order, and confirms its date,
+                    time and refund by email. `reason` defaults to `CHANGED_MIND`; `DAMAGED`, `FAULTY` and
                     `WRONG_WINE` count as the shop's fault. An order that has not left the shop gets
                     the hold `WITHDRAWAL`, and the reason is always `CHANGED_MIND`.
 
@@ -170,6 +170,9 @@ class WithdrawalController {
                     after an advance refund. After a change of mind, the remaining items may lose
                     their coupon or free delivery, but never cost more than keeping more bottles
                     would. If the shop was at fault, both benefits are kept.
+
+                    Fails with `NOT_WITHDRAWABLE` if that loss leaves nothing to refund, unless the
+                    items raise the refund of other open returns.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @ProblemCodes({"403 OWN_ORDER", "404 NOT_FOUND", "409 NOT_WITHDRAWABLE"})

@@ -86,7 +86,7 @@ class CancellationController {
                     - The order has been shipped or collected, or has ended for another reason.
                     - A payment is still in progress after 4 s.
                     - The caller is the customer and the order has `sentToCellarAt`.
-                    - The remaining items would cost too little to charge, or more than was paid.
+                    - The remaining items would cost too little to charge, or no less than was paid.
                     - The customer would keep fewer than `minimumBottles`.
                     """)
     @RolesAllowed({"CUSTOMER", "CELLAR", "SUPPORT"})

@@ -99,20 +99,33 @@ class QuoteController {
     /// @param total the total for the remaining items, in minor units of the shop's currency
     /// @param discountLost the discount lost by falling below a minimum or breaking a mixed case,
     ///   in minor units of the shop's currency
+    /// @param savingLost the part of `discountLost` that came from automatic discounts and mixed
+    ///   cases, in minor units of the shop's currency
+    /// @param promoCodeLost the part of `discountLost` that came from the promo code, in minor
+    ///   units of the shop's currency
     /// @param deliveryCostAdded the delivery cost added by falling below the free delivery
     ///   threshold, in minor units of the shop's currency
     /// @param shortfall the cost of the remaining items beyond the amount paid, in minor units of
     ///   the shop's currency. If it is positive, the customer cannot cancel the items
     record QuoteView(
-            long refund, long total, long discountLost, long deliveryCostAdded, long shortfall) {
+            long refund,
+            long total,
+            long discountLost,
+            long savingLost,
+            long promoCodeLost,
+            long deliveryCostAdded,
+            long shortfall) {
 
         static QuoteView of(Quote quote) {
 
+            var repricing = quote.repricing();
             return new QuoteView(
                     quote.refund(),
                     quote.total(),
-                    quote.discountLost(),
-                    quote.deliveryCostAdded(),
+                    repricing.discountLost(),
+                    repricing.savingLost(),
+                    repricing.promoCodeLost(),
+                    repricing.deliveryAdded(),
                     quote.shortfall());
         }
     }

@@ -83,7 +83,7 @@ class RefundController {
                     """
                     Refunds items or an amount. The new refund is `PENDING` or `REFUNDED`. Fails
                     with `NOT_REFUNDABLE` if the order is unpaid or its payment has a dispute that is not
-                    `refundable`.
+                    `refundable`, or if a lost discount or free delivery leaves nothing to refund.
 
                     Without `amount`, the refund is the cost of `lines`, plus delivery if they are
                     the last items in their box. Without `lines`, it reduces the price of the wine

@@ -7,10 +7,12 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.WineSelection;
 import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.outcome.OrderOutcome;
@@ -192,6 +194,30 @@ public final class StoredOrder {
                         null,
                         null,
                         null));
+    }
+
+    /// Returns an order of twelve bottles for 20,000 won each, with 10 % off any twelve.
+    public static StoredOrder aDozen() {
+        var rule = new PriceTerms.Rule(LocalizedText.of("Any twelve"), 10, 12, WineSelection.ALL);
+        long discount = 24_000;
+        return anOrder(TO_ADDRESS)
+                .after(
+                        new OrderCompleted(
+                                ID,
+                                2,
+                                CUSTOMER,
+                                List.of(almaviva(12, 20_000)),
+                                null,
+                                240_000,
+                                discount,
+                                240_000 - discount,
+                                false,
+                                DUE,
+                                null,
+                                null,
+                                null,
+                                new PriceTerms(List.of(), List.of(rule), List.of()),
+                                null));
     }
 
     public static PricedLine almaviva(int quantity, long price) {

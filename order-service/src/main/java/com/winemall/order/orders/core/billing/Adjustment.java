@@ -1,6 +1,7 @@
 package com.winemall.order.orders.core.billing;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.Repricing;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.pricing.Bill;
 import com.winemall.order.orders.core.pricing.LineItem;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param amount the refund, in minor units; 0 if the order was unpaid
 /// @param retained the unrefunded cost of the removed units and their delivery, in minor units
 /// @param repriced the price increase of the remaining units, in minor units
+/// @param repricing the reasons for that increase; null if none were recorded
 /// @param reason the internal reason, for staff
 /// @param message the message for the customer
 /// @param stockSettledAt when product-service confirmed the stock change
@@ -33,6 +35,7 @@ public record Adjustment(
         long amount,
         long retained,
         long repriced,
+        @Nullable Repricing repricing,
         @Nullable String reason,
         @Nullable String message,
         Instant requestedAt,
@@ -46,6 +49,7 @@ public record Adjustment(
     /// Creates the adjustment for a change of the bill. It has no notes yet.
     public static Adjustment requested(
             AdjustmentId id, Order order, BillChange change, List<LineItem> removed, Instant now) {
+        var repricing = change.repricingCharged();
         return new Adjustment(
                 id,
                 order.id(),
@@ -55,7 +59,8 @@ public record Adjustment(
                 change.billAfter(),
                 change.refund(),
                 change.retained(),
-                change.repriced(),
+                repricing.total(),
+                repricing.orNull(),
                 null,
                 null,
                 now,
@@ -75,6 +80,7 @@ public record Adjustment(
                 0,
                 0,
                 0,
+                null,
                 null,
                 null,
                 now,
@@ -122,6 +128,7 @@ public record Adjustment(
                 amount,
                 retained,
                 repriced,
+                repricing,
                 newReason,
                 newMessage,
                 requestedAt,

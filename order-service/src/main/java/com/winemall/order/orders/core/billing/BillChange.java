@@ -2,6 +2,7 @@ package com.winemall.order.orders.core.billing;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.Repricing;
 import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.pricing.AmountFor;
 import com.winemall.order.orders.core.pricing.Bill;
@@ -10,11 +11,15 @@ import java.util.Optional;
 
 /// A change of one order, as what its box owes before and after it. Amounts are in minor units.
 ///
-/// @param discountLost the extra cost of the kept wines, compared with a change that is the shop's
-///   fault
+/// @param repricing the extra cost of what is kept, compared with a change that is the shop's fault
 /// @param granted the amount that staff refund beyond the value of the removed units
 @Internal
-public record BillChange(OrderId id, Box before, Box after, long discountLost, long granted) {
+public record BillChange(OrderId id, Box before, Box after, Repricing repricing, long granted) {
+
+    /// Returns a change that leaves the order its units.
+    public static BillChange between(OrderId id, Box before, Box after) {
+        return new BillChange(id, before, after, Repricing.NONE, 0);
+    }
 
     /// @param byCustomer the units removed by the customer's choice; the others are the shop's
     ///   fault
@@ -23,12 +28,19 @@ public record BillChange(OrderId id, Box before, Box after, long discountLost, l
         var member = before.member(id);
         if (member.basis().keepsNothing() && !units.isEmpty()) {
             // An order that has ended still shows its lines, but has nothing to remove.
-            return new BillChange(id, before, before, 0, 0);
+            return between(id, before, before);
         }
         var after = before.after(member.without(units, byCustomer));
-        long lost =
-                after.member(id).bill().wines() - member.without(units, List.of()).wines().total();
-        return new BillChange(id, before, after, Math.max(0, lost), 0);
+        var bill = after.member(id).bill();
+        var onSameTerms = member.without(units, List.of()).wines();
+        long lost = Math.max(0, bill.wines() - onSameTerms.total());
+        boolean keepsPromoCode =
+                after.member(id).keptTotals().counted() >= member.basis().promoCodeMinimum();
+        long savingLost =
+                keepsPromoCode ? lost : Math.clamp(onSameTerms.saving() - bill.saving(), 0, lost);
+        long deliveryAdded = Math.max(0, bill.deliveryCost() - member.bill().deliveryCost());
+        return new BillChange(
+                id, before, after, new Repricing(savingLost, lost - savingLost, deliveryAdded), 0);
     }
 
     /// Returns the change when staff override the refund amount. A lower amount is a deduction. A
@@ -56,11 +68,7 @@ public record BillChange(OrderId id, Box before, Box after, long discountLost, l
                         .plusDeduction(goodwill - excess);
         return Optional.of(
                         new BillChange(
-                                id,
-                                before,
-                                after.after(member.with(basis)),
-                                discountLost,
-                                goodwill))
+                                id, before, after.after(member.with(basis)), repricing, goodwill))
                 .filter(it -> it.refund() == amount);
     }
 
@@ -78,25 +86,26 @@ public record BillChange(OrderId id, Box before, Box after, long discountLost, l
                 : 0;
     }
 
+    /// Returns whether the customer would give up paid units and get no refund, because the rest
+    /// loses a discount or free delivery that is worth as much.
+    public boolean isForNothing() {
+        return before.member(id).isPaid() && refund() == 0 && repricing.total() > 0;
+    }
+
     long retained() {
         return after.member(id).basis().deducted() - before.member(id).basis().deducted();
     }
 
     /// Returns the price increase of the remaining units, less any part that staff have waived.
-    long repriced() {
-        return Math.max(0, discountLost + deliveryCostAdded() - granted);
-    }
-
-    private long deliveryCostAdded() {
-        return Math.max(0, billAfter().deliveryCost() - billBefore().deliveryCost());
+    Repricing repricingCharged() {
+        return repricing.less(granted);
     }
 
     public Quote quote() {
         return new Quote(
                 refund(),
                 billAfter().total(),
-                discountLost,
-                deliveryCostAdded(),
+                repricing,
                 before.member(id).isPaid() ? after.shortfallAgainst(before) : 0);
     }
 }

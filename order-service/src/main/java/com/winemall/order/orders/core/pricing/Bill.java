@@ -95,6 +95,11 @@ public record Bill(List<LineItem> lines, long subtotal, long discount, long deli
         return lines.stream().mapToLong(LineItem::couponShare).sum();
     }
 
+    /// Returns the part of the discount that comes from automatic discounts and mixed cases.
+    public long saving() {
+        return lines.stream().mapToLong(LineItem::saving).sum();
+    }
+
     /// Returns the total without the delivery.
     public long wines() {
         return subtotal - discount;

@@ -9,6 +9,7 @@ import com.winemall.order.orders.core.billing.AdjustOrder.Outcome;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.billing.AdjustmentId;
 import com.winemall.order.orders.core.billing.BillChange;
+import com.winemall.order.orders.core.billing.Box;
 import com.winemall.order.orders.core.billing.Quote;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
@@ -31,6 +32,9 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
 
     private static final String IN_DOUBT =
             "The shop is checking the records of this order. No part of it can be refunded until that is done";
+
+    private static final String FOR_NOTHING =
+            "Nothing would be refunded, because the rest would lose a discount or free delivery that is worth as much as these bottles";
 
     /// Cancels and refunds lines of an unshipped order. If the customer cancels, the minimums for
     /// the offer, the coupon and free delivery are rechecked against the remainder.
@@ -81,6 +85,9 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
             return notPossible(
                     "Without its coupon or its free delivery, the rest would cost more than was paid. Keep the order, or cancel all of it");
         }
+        if (difference.isForNothing()) {
+            return notPossible(FOR_NOTHING);
+        }
         withdrawals().refunded(withdrawn, null, false);
         return adjust(split, true, difference, cancellation.note(), cancellation.message());
     }
@@ -127,6 +134,9 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         if (difference == null) {
             return new Outcome.TooMuch("The amount is more than the price of what it is for");
         }
+        if (request.amount() == null && !endsWith(split) && difference.isForNothing()) {
+            return notPossible(FOR_NOTHING);
+        }
         withdrawals()
                 .refunded(
                         withdrawn,
@@ -152,8 +162,15 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         return (isInFull ? inFull : change).refunding(amount, request.amountFor());
     }
 
-    /// Refunds units that the customer has returned.
-    Outcome refundReturned(OrderLine units, WithdrawalReason reason, Withdrawal.Receipt receipt) {
+    /// Refunds units that the customer has returned. Units that refund nothing by themselves are
+    /// accepted only if they raise the refund of the other open returns.
+    ///
+    /// @param others the returns that stay open
+    Outcome refundReturned(
+            OrderLine units,
+            WithdrawalReason reason,
+            Withdrawal.Receipt receipt,
+            List<Withdrawal> others) {
         var rejection = refundRejection();
         if (rejection.isPresent()) {
             return rejection.get();
@@ -163,6 +180,11 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
             return tooManyBottles();
         }
         var change = without(split, List.of(), reason);
+        if (change.isForNothing()
+                && returning(change.after(), others).refund()
+                        <= returning(change.before(), others).refund()) {
+            return notPossible(FOR_NOTHING);
+        }
         if (receipt.deduction() > change.refund()) {
             return new Outcome.TooMuch("At most " + change.refund() + " can be deducted");
         }
@@ -185,20 +207,20 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
     ///
     /// @return empty if the order does not have these units
     public Optional<Quote> quoteForCustomer(List<OrderLine> lines, WithdrawalReason reason) {
-        var requestedUnits = withdrawals().requestedUnits();
+        return quoteAfter(withdrawals().requested(), lines, reason);
+    }
+
+    /// @param earlier the open returns that are refunded first
+    Optional<Quote> quoteAfter(
+            List<Withdrawal> earlier, List<OrderLine> lines, WithdrawalReason reason) {
         // Bottles that are still in the shop can only be cancelled, which is the customer's choice.
         var byCustomer =
                 reason.isMerchantFault() && order.status().isDispatched()
                         ? List.<OrderLine>of()
                         : lines;
         return LineSplit.of(order.lines(), lines)
-                .filter(it -> it.keeps(requestedUnits))
-                .map(_ ->
-                        BillChange.without(
-                                billing().box(),
-                                order.id(),
-                                requestedUnits,
-                                returnedByChoice(withdrawals().requested())))
+                .filter(it -> it.keeps(unitsOf(earlier)))
+                .map(_ -> returning(billing().box(), earlier))
                 .map(it -> BillChange.without(it.after(), order.id(), lines, byCustomer).quote());
     }
 
@@ -252,11 +274,16 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         return BillChange.without(billing().box(), order.id(), units, byCustomer);
     }
 
+    private BillChange returning(Box box, List<Withdrawal> withdrawn) {
+        return BillChange.without(box, order.id(), unitsOf(withdrawn), returnedByChoice(withdrawn));
+    }
+
     private static List<OrderLine> returnedByChoice(List<Withdrawal> withdrawn) {
-        return withdrawn.stream()
-                .filter(it -> !it.reason().isMerchantFault())
-                .map(Withdrawal::units)
-                .toList();
+        return unitsOf(withdrawn.stream().filter(it -> !it.reason().isMerchantFault()).toList());
+    }
+
+    private static List<OrderLine> unitsOf(List<Withdrawal> withdrawn) {
+        return withdrawn.stream().map(Withdrawal::units).toList();
     }
 
     private Outcome adjust(

@@ -82,7 +82,7 @@ record BillingRules(Order order, OrderBatch batch) {
     private void settle(Box before, Box after) {
         if (!after.member(order.id()).equals(before.member(order.id()))) {
             store(after.member(order.id()));
-            var difference = new BillChange(order.id(), before, after, 0, 0);
+            var difference = BillChange.between(order.id(), before, after);
             if (difference.refund() > 0) {
                 batch.adjustments.put(refund(difference, List.of()));
             }

@@ -5,6 +5,7 @@ import com.winemall.contracts.NamedSaving;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.Repricing;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
@@ -175,7 +176,8 @@ final class OrderEvents {
                 order.total(),
                 order.updatedAt(),
                 ifPositive(adjustment.repriced()),
-                order.billing().basis().promoCodeLapsed());
+                order.billing().basis().promoCodeLapsed(),
+                adjustment.repricing());
     }
 
     /// @param adjustment the adjustment being refunded; null for an ended order's final refund
@@ -187,6 +189,8 @@ final class OrderEvents {
             boolean inFull) {
         boolean isEnded = order.status().isEnded();
         var ofOrder = isEnded ? order.remainingLines() : List.<LineItem>of();
+        long deliveryForBox =
+                Math.max(0, order.billing().keptForBox() - order.bill().deliveryCost());
         return new OrderRefunded(
                 order.id(),
                 version,
@@ -198,10 +202,7 @@ final class OrderEvents {
                 inFull,
                 adjustment == null ? items(order, ofOrder) : priced(adjustment.removed()),
                 isEnded ? List.of() : items(order),
-                ifPositive(
-                        adjustment == null
-                                ? order.billing().keptForBox() - order.bill().deliveryCost()
-                                : adjustment.repriced()),
+                ifPositive(adjustment == null ? deliveryForBox : adjustment.repriced()),
                 adjustment == null ? null : ifPositive(adjustment.retained()),
                 ifPositive(
                         adjustment == null
@@ -211,7 +212,10 @@ final class OrderEvents {
                                 : adjustment.delivery()),
                 order.billing().basis().hasRefundedUnits()
                         ? items(order, order.billing().linesBought())
-                        : null);
+                        : null,
+                adjustment == null
+                        ? new Repricing(0, 0, deliveryForBox).orNull()
+                        : adjustment.repricing());
     }
 
     static @Nullable Long ifPositive(long amount) {

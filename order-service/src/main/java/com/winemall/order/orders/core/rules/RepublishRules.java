@@ -1,10 +1,10 @@
 package com.winemall.order.orders.core.rules;
 
+import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
-import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.contracts.order.Purchase;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.order.Order;
@@ -155,25 +155,24 @@ public record RepublishRules(Order order, OrderBatch batch) {
 
     /// A withdrawal that was received in parts has several rows with the same time.
     private void addWithdrawals(List<Republished> events) {
+        var rules = new WithdrawalRules(order, batch);
         batch.withdrawals.of(order).stream()
                 .collect(Collectors.groupingBy(Withdrawal::requestedAt))
                 .forEach((at, parts) -> {
-                    var line =
-                            new WithdrawalRules(order, batch)
-                                    .lineOf(
-                                            parts.getFirst().productId(),
-                                            parts.stream().mapToInt(Withdrawal::quantity).sum());
+                    var first = parts.getFirst();
+                    int quantity = parts.stream().mapToInt(Withdrawal::quantity).sum();
+                    var open = rules.requested();
+                    var earlier =
+                            open.stream().filter(it -> it.requestedAt().isBefore(at)).toList();
                     events.add(
                             new Republished(
                                     "WITHDRAWAL_CONFIRMED " + at.toEpochMilli(),
                                     at,
-                                    new WithdrawalRequested(
-                                            order.id(),
-                                            order.version(),
-                                            order.customerId(),
-                                            line,
+                                    rules.confirmation(
+                                            new OrderLine(first.productId(), quantity),
+                                            first.reason(),
                                             at,
-                                            parts.getFirst().reason())));
+                                            open.containsAll(parts) ? earlier : null)));
                 });
     }
 

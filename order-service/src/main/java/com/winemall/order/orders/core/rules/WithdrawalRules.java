@@ -7,11 +7,14 @@ import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.order.orders.core.billing.AdjustOrder;
+import com.winemall.order.orders.core.billing.Adjustment;
+import com.winemall.order.orders.core.billing.Quote;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.refunds.Withdrawal;
 import com.winemall.order.orders.core.refunds.Withdrawal.Receipt;
 import com.winemall.order.orders.core.refunds.Withdrawal.Status;
 import com.winemall.order.orders.core.refunds.WithdrawalPeriod;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -54,13 +57,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
         order.revision().touch();
         new HoldRules(order, batch).setHeldForWithdrawal(order.status().isInShop());
         batch.publish(
-                new WithdrawalRequested(
-                        order.id(),
-                        order.version(),
-                        order.customerId(),
-                        lineOf(product, quantity),
-                        batch.now,
-                        reason));
+                confirmation(new OrderLine(product, quantity), reason, batch.now, requested()));
         return done(
                 Withdrawal.requested(
                         batch.ids.get(),
@@ -70,6 +67,31 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
                         reason,
                         !period.includes(batch.now),
                         batch.now));
+    }
+
+    /// Returns the event that confirms a request, with its refund and the reasons for that amount.
+    ///
+    /// @param earlier the open returns that were requested before; null if this one is settled, so
+    ///   that no refund is to be expected
+    WithdrawalRequested confirmation(
+            OrderLine units,
+            WithdrawalReason reason,
+            Instant requestedAt,
+            @Nullable List<Withdrawal> earlier) {
+        var quote =
+                Optional.ofNullable(earlier)
+                        .flatMap(it ->
+                                new AdjustmentRules(order, batch)
+                                        .quoteAfter(it, List.of(units), reason));
+        return new WithdrawalRequested(
+                order.id(),
+                order.version(),
+                order.customerId(),
+                lineOf(units.productId(), units.quantity()),
+                requestedAt,
+                reason,
+                quote.map(Quote::refund).orElse(null),
+                quote.map(it -> it.repricing().orNull()).orElse(null));
     }
 
     /// Records received bottles and refunds them, unless they were refunded in advance. The rest of
@@ -103,7 +125,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
         var rejection =
                 withdrawal.refundedInAdvance()
                         ? restock(units, receipt)
-                        : refund(units, reason, receipt);
+                        : refund(units, reason, receipt, requestedBesides(id, quantity));
         return rejection.isPresent()
                 ? new Outcome.NotPossible(rejection.get())
                 : done(
@@ -125,12 +147,44 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
     }
 
     /// @return why the receipt is rejected
-    private Optional<String> refund(OrderLine units, WithdrawalReason reason, Receipt receipt) {
-        return switch (new AdjustmentRules(order, batch).refundReturned(units, reason, receipt)) {
-            case AdjustOrder.Outcome.Adjusted _, AdjustOrder.Outcome.Settled _ -> Optional.empty();
+    private Optional<String> refund(
+            OrderLine units, WithdrawalReason reason, Receipt receipt, List<Withdrawal> others) {
+        return switch (new AdjustmentRules(order, batch)
+                .refundReturned(units, reason, receipt, others)) {
+            case AdjustOrder.Outcome.Adjusted(_, var adjustment) -> {
+                if (adjustment.amount() == 0) {
+                    notifyOfNoRefund(units, adjustment);
+                }
+                yield Optional.empty();
+            }
+            case AdjustOrder.Outcome.Settled _ -> Optional.empty();
             case AdjustOrder.Outcome.NotPossible(_, var detail) -> Optional.of(detail);
             case AdjustOrder.Outcome.TooMuch(var detail) -> Optional.of(detail);
         };
+    }
+
+    /// An amount of 0 makes no refund, whose email would have told the customer the outcome.
+    private void notifyOfNoRefund(OrderLine units, Adjustment adjustment) {
+        batch.publish(
+                new WithdrawalEnded(
+                        order.id(),
+                        order.version(),
+                        order.customerId(),
+                        lineOf(units.productId(), units.quantity()),
+                        true,
+                        adjustment.message(),
+                        batch.now,
+                        true,
+                        adjustment.repricing(),
+                        OrderEvents.ifPositive(adjustment.retained())));
+    }
+
+    /// Returns the open requests without these units of one of them.
+    private List<Withdrawal> requestedBesides(UUID id, int units) {
+        return requested().stream()
+                .map(it -> it.id().equals(id) ? it.part(id, it.quantity() - units) : it)
+                .filter(it -> it.quantity() > 0)
+                .toList();
     }
 
     /// Ends a request without a refund, because its customer keeps the bottles.
@@ -165,11 +219,14 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
                         lineOf(withdrawal.productId(), withdrawal.quantity()),
                         isRejected,
                         message,
-                        batch.now));
+                        batch.now,
+                        null,
+                        null,
+                        null));
         return done(withdrawal.ended(batch.now));
     }
 
-    PricedLine lineOf(ProductId product, int quantity) {
+    private PricedLine lineOf(ProductId product, int quantity) {
         return order.bill().lineOf(product).withUnits(quantity).priced();
     }
 

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.Repricing;
 import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.order.orders.core.StoredOrder;
@@ -29,7 +30,8 @@ class LapsingTermsTest {
     @Test
     void
             a_customer_who_cancels_the_dear_wine_pays_the_full_price_of_the_cheap_one_and_its_delivery() {
-        assertThat(quote(it, BAROLO)).isEqualTo(new Quote(0, 33_000, 9_000, 3_000, 0));
+        assertThat(quote(it, BAROLO))
+                .isEqualTo(new Quote(0, 33_000, new Repricing(0, 9_000, 3_000), 0));
         it.assertUnchanged();
 
         it.cancel(BY_CUSTOMER, BAROLO, 1);
@@ -114,7 +116,8 @@ class LapsingTermsTest {
         var barely =
                 anOrderOf(TO_ADDRESS, 93_000, 300_000L, almaviva(1, 20_000), barolo(1, 290_000))
                         .paid();
-        assertThat(quote(barely, ALMAVIVA)).isEqualTo(new Quote(0, 217_000, 14_000, 0, 73_000));
+        assertThat(quote(barely, ALMAVIVA))
+                .isEqualTo(new Quote(0, 217_000, new Repricing(0, 14_000, 0), 73_000));
         assertThat(barely.cancel(BY_CUSTOMER, ALMAVIVA, 1))
                 .isInstanceOf(AdjustOrder.Outcome.NotPossible.class);
         barely.assertUnchanged();
@@ -122,10 +125,8 @@ class LapsingTermsTest {
         barely.then(locked -> locked.shipping().ship(PARCEL));
         barely.receive(barely.requestWithdrawal(ALMAVIVA, 1), null, 0, true);
 
-        assertThat(barely.refunds).isEmpty();
-        assertThat(barely.event(OrderAdjusted.class))
-                .extracting(OrderAdjusted::total, OrderAdjusted::promoCodeLapsed)
-                .containsExactly(217_000L, false);
+        barely.assertUnchanged();
+        assertThat(barely.order.total()).isEqualTo(217_000);
     }
 
     private static Quote quote(StoredOrder order, ProductId wine) {

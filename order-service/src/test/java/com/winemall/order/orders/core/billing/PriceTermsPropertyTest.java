@@ -56,9 +56,9 @@ class PriceTermsPropertyTest {
             var units =
                     List.of(new OrderLine(line.productId(), 1 + random.nextInt(line.quantity())));
             var box = new Box(ORDER, DeliveryRate.flat(0, null), List.of(order));
-            var next =
-                    box.after(order.without(units, random.nextBoolean() ? units : List.of()))
-                            .member(ORDER);
+            var change =
+                    BillChange.without(box, ORDER, units, random.nextBoolean() ? units : List.of());
+            var next = change.after().member(ORDER);
 
             long refund = order.bill().total() - next.bill().total();
             assertThat(refund).as("seed %d: the refund of %s", seed, units).isNotNegative();
@@ -71,6 +71,11 @@ class PriceTermsPropertyTest {
                                     .sum())
                     .as("seed %d: the named savings", seed)
                     .isEqualTo(next.bill().lines().stream().mapToLong(LineItem::saving).sum());
+            if (next.keptTotals().counted() >= basis.promoCodeMinimum()) {
+                assertThat(change.repricing().promoCodeLost())
+                        .as("seed %d: the loss of a promo code whose minimum is met", seed)
+                        .isZero();
+            }
             refunded += refund;
             order = next;
         }

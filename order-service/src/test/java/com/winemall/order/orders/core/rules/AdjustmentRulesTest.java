@@ -314,11 +314,19 @@ class AdjustmentRulesTest {
                         .toList();
         var delivered = withPromoCodeMinimum().delivered();
 
-        assertThat(quote(delivered, WithdrawalReason.CHANGED_MIND).orElseThrow().discountLost())
+        assertThat(
+                        quote(delivered, WithdrawalReason.CHANGED_MIND)
+                                .orElseThrow()
+                                .repricing()
+                                .discountLost())
                 .isEqualTo(750);
         for (var reason : fault) {
-            assertThat(quote(delivered, reason).orElseThrow().discountLost()).isZero();
-            assertThat(quote(withPromoCodeMinimum().paid(), reason).orElseThrow().discountLost())
+            assertThat(quote(delivered, reason).orElseThrow().repricing().discountLost()).isZero();
+            assertThat(
+                            quote(withPromoCodeMinimum().paid(), reason)
+                                    .orElseThrow()
+                                    .repricing()
+                                    .discountLost())
                     .isEqualTo(750);
         }
     }

@@ -107,11 +107,12 @@ class RepublishRulesTest {
         var it = anOrder(TO_ADDRESS).delivered();
         var id = it.requestWithdrawal(ALMAVIVA, 2);
         var sent = it.event(WithdrawalRequested.class);
+        assertThat(republished(it).getLast().event()).isEqualTo(sent);
         it.receive(id, 1, 0, true);
 
         assertThat(republished(it).getLast().event())
                 .usingRecursiveComparison()
-                .ignoringFields("version")
+                .ignoringFields("version", "refund")
                 .isEqualTo(sent);
     }
 

@@ -37,7 +37,9 @@ class WithdrawalEventsTest {
                                 CUSTOMER,
                                 ONE_BOTTLE,
                                 NOON,
-                                WithdrawalReason.CHANGED_MIND));
+                                WithdrawalReason.CHANGED_MIND,
+                                29_625L,
+                                null));
 
         stored.then(it -> it.withdrawals().reject(id, "It was opened."));
 
@@ -50,7 +52,10 @@ class WithdrawalEventsTest {
                                 ONE_BOTTLE,
                                 true,
                                 "It was opened.",
-                                NOON));
+                                NOON,
+                                null,
+                                null,
+                                null));
         stored.then(it -> it.withdrawals().reject(id, "It was opened.")).assertUnchanged();
     }
 
