@@ -32,7 +32,7 @@
       <artifactId>jackson-databind</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Their code is bundled, and their jars are not shipped. versions.test.js compares them with package.json. -->
+    <!-- Their code is bundled, and their jars are not shipped. versions.test.ts compares them with package.json. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>luxon</artifactId>

@@ -13,7 +13,7 @@ export function useSecondsLeft(to: string | undefined): number {
     let timer = 0;
     const tick = () => {
       setSeconds(left());
-      if (left() > 0) timer = setTimeout(tick, (end - now()) % 1000 || 1000);
+      if (left() > 0) timer = window.setTimeout(tick, (end - now()) % 1000 || 1000);
     };
     tick();
     return () => clearTimeout(timer);

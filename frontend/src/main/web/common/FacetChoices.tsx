@@ -53,7 +53,7 @@ export function FacetChoices({ facet, search, choose }: ChoicesProps) {
             // The form around this field would otherwise search for wines.
             event.stopPropagation();
             clearTimeout(timer.current);
-            timer.current = setTimeout(setFind, DEBOUNCE_MILLIS, event.currentTarget.value);
+            timer.current = window.setTimeout(setFind, DEBOUNCE_MILLIS, event.currentTarget.value);
           }}
           onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}
         />

@@ -48,7 +48,7 @@ export function SearchForm({ label, hint, first, Words = PlainField, children }:
   const onInput = ({ currentTarget, target }: InputEvent & { currentTarget: HTMLFormElement }) => {
     clearTimeout(timer.current);
     const wait = target === words.current ? DEBOUNCE_MILLIS : 0;
-    timer.current = setTimeout(() => search(currentTarget), wait);
+    timer.current = window.setTimeout(() => search(currentTarget), wait);
   };
 
   return (

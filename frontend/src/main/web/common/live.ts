@@ -105,7 +105,7 @@ export function watch(watcher: Watcher) {
  */
 function sendWatched() {
   clearTimeout(watchTimer);
-  watchTimer = setTimeout(() => {
+  watchTimer = window.setTimeout(() => {
     watchSent = Date.now();
     send({ type: "watch", paths: [...watchers].map(({ path }) => path) });
   });
@@ -173,7 +173,7 @@ async function connect() {
     disconnect();
     // The delay is random, so that the pages do not all reconnect at once after a restart.
     const wait = (0.25 + Math.random() * 0.75) * Math.min(RETRY_MAX, 2000 * 2 ** retries++);
-    timer = setTimeout(() => {
+    timer = window.setTimeout(() => {
       notifyListeners();
       void connect();
     }, wait);

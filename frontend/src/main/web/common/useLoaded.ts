@@ -81,7 +81,7 @@ export function useLoaded<P extends PathFor<"GET">>(
       clearTimeout(timer);
       if (!wait || !isCurrent || isPushed) return;
       const poll = () => document.hidden || load(current ? POLL : {});
-      timer = setTimeout(poll, atLeast + wait * (0.75 + Math.random() / 2));
+      timer = window.setTimeout(poll, atLeast + wait * (0.75 + Math.random() / 2));
     };
     const accept = (data: T) => {
       cache.set(path, (current = data));

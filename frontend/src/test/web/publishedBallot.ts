@@ -1,10 +1,13 @@
 /** Makes the files of a ballot, as an honest shop or a dishonest one would publish them. */
+/// <reference types="node" />
 import { createHash, generateKeyPairSync, sign } from "node:crypto";
+import type { BallotView, Sale } from "../../main/web/common/api";
 import { QUICKNET } from "../../main/web/storefront/release/verifyBallot";
 
-export const sha256 = (bytes) => createHash("sha256").update(bytes).digest("hex");
+export const sha256 = (bytes: string | Uint8Array) =>
+  createHash("sha256").update(bytes).digest("hex");
 
-const roundOf = (chain, round, signature) => ({
+const roundOf = (chain: typeof QUICKNET, round: number, signature: string) => ({
   named: { ...chain, round },
   signed: { round, signature, randomness: sha256(Buffer.from(signature, "hex")) },
 });
@@ -36,7 +39,7 @@ const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256
 
 export const keys = [{ ...publicKey.export({ format: "jwk" }), kid: "shop" }];
 
-export function receiptOf(claims) {
+export function receiptOf(claims: object) {
   const text = [{ kid: "shop" }, claims]
     .map((it) => Buffer.from(JSON.stringify(it)).toString("base64url"))
     .join(".");
@@ -47,7 +50,7 @@ export function receiptOf(claims) {
   return `${text}.${signature.toString("base64url")}`;
 }
 
-function chained(rows, hash = sha256(pool)) {
+function chained(rows: object[], hash = sha256(pool)) {
   const lines = rows.map((row) => {
     const line = JSON.stringify({ ...row, previous: hash });
     hash = sha256(line);
@@ -56,12 +59,38 @@ function chained(rows, hash = sha256(pool)) {
   return { text: lines.join(""), hash };
 }
 
+/** The fixtures have only the fields that the verifiers read. */
+type BallotSale = Sale & { ballot: BallotView; items: NonNullable<Sale["items"]> };
+type Lot = { person: string; units: number[]; acceptsFewer: boolean; state: string };
+export type Win = { productId: string; place: number; person: string; units: number };
+export type Outcome = [
+  event: string,
+  wine: "red" | "white",
+  role: number | null,
+  units: number,
+  more?: object,
+];
+export type Published = ReturnType<typeof publish>;
+
+/** How the shop deviates from an honest ballot. */
+export type Deviations = {
+  round?: Partial<typeof REAL>;
+  secret?: string;
+  changeLots?: (lots: Lot[]) => Lot[];
+  changeWins?: (wins: Win[]) => Win[];
+  listEnd?: object;
+  terms?: object;
+  claims?: object;
+  shown?: object;
+  outcomes?: Outcome[];
+};
+
 /**
  * Five customers get their roles in the order of their scores for three bottles of red wine. The
  * first is excluded, the second wins two, the third declines a single bottle, and the fourth takes
  * it. One win is the limit, so only the fifth gets white wine. The receipt is that of the fourth.
  *
- * Each outcome is `[event, wine, role, units, more]`; a role from 0 to 4 stands for that customer.
+ * In an outcome, a role from 0 to 4 stands for that customer.
  */
 export function publish({
   round = REAL,
@@ -73,13 +102,16 @@ export function publish({
   claims = {},
   shown = {},
   outcomes = [],
-} = {}) {
-  const personOf = (customer) => sha256(`${pool}:${customer}`);
-  const score = (wine, person) =>
+}: Deviations = {}) {
+  const personOf = (customer: string) => sha256(`${pool}:${customer}`);
+  const score = (wine: string, person: string) =>
     sha256(`${secret}:${round.signed?.randomness ?? ""}:${wine}:${person}`);
-  const by = (key) => (a, b) => (key(a) < key(b) ? -1 : 1);
+  const by =
+    <T>(key: (it: T) => string) =>
+    (a: T, b: T) =>
+      key(a) < key(b) ? -1 : 1;
   const customers = ["a", "b", "c", "d", "e"].sort(by((it) => score("red", personOf(it))));
-  const persons = customers.map(personOf);
+  const person = (role: number) => personOf(customers[role]!);
   const lots = changeLots(
     [
       { units: [1, 1], acceptsFewer: true, state: "EXCLUDED" },
@@ -87,13 +119,13 @@ export function publish({
       { units: [2, 0], acceptsFewer: false, state: "ENTERED" },
       { units: [2, 0], acceptsFewer: true, state: "ENTERED" },
       { units: [1, 1], acceptsFewer: true, state: "ENTERED" },
-    ].map((it, index) => ({ person: persons[index], ...it })),
+    ].map((it, index) => ({ person: person(index), ...it })),
   ).sort(by((it) => it.person));
-  const placeOfFifth = score("white", persons[4]) < score("white", persons[1]) ? 1 : 2;
+  const placeOfFifth = score("white", person(4)) < score("white", person(1)) ? 1 : 2;
   const wins = changeWins([
-    { productId: "red", place: 1, person: persons[1], units: 2 },
-    { productId: "red", place: 3, person: persons[3], units: 1 },
-    { productId: "white", place: placeOfFifth, person: persons[4], units: 1 },
+    { productId: "red", place: 1, person: person(1), units: 2 },
+    { productId: "red", place: 3, person: person(3), units: 1 },
+    { productId: "white", place: placeOfFifth, person: person(4), units: 1 },
   ]);
 
   const { named, signed } = round;
@@ -134,18 +166,20 @@ export function publish({
     at: "2024-01-01T00:00:00Z",
     event,
     productId,
-    ...(role !== null && { place: places[productId][role], person: persons[role] }),
+    ...(role !== null && { place: places[productId][role], person: person(role) }),
     units,
     ...more,
   }));
   const paymentMethods = [{ method: "TRANSFER", groupIds: [] }];
   const promised = { status: "OPEN", paymentWindow: "PT1H", paymentMethods, endsAt: END };
   return {
-    sale: { id: pool, lotteryHash, items, ballot, ...promised, ...shown },
+    sale: { id: pool, lotteryHash, items, ballot, ...promised, ...shown } as unknown as BallotSale,
     list,
     result: result.text,
     outcomes: chained(lines, result.hash).text,
     excluded: customers[0],
-    receipts: [receiptOf({ pool, drawAt: ballot.drawAt, lotteryHash, ...lot, ...claims })],
+    receipts: [receiptOf({ pool, drawAt: ballot.drawAt, lotteryHash, ...lot, ...claims })] as [
+      string,
+    ],
   };
 }

@@ -2,40 +2,61 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { h, render } from "preact";
+import { h, render, type ComponentProps } from "preact";
 import { act } from "preact/test-utils";
-import { afterEach, expect, onTestFinished, test, vi } from "vitest";
+import { afterEach, assert, expect, onTestFinished, test, vi } from "vitest";
 import { user } from "../../main/web/common/user";
 import { storeReceipt, storedReceipt } from "../../main/web/storefront/storedReceipt";
 import { ContradictedEntry } from "../../main/web/storefront/offer/ContradictedEntry";
 import { BallotProof } from "../../main/web/storefront/release/BallotProof";
 import { BallotVerdict } from "../../main/web/storefront/release/BallotVerdict";
-import { QUICKNET, verifyBallot } from "../../main/web/storefront/release/verifyBallot";
+import {
+  QUICKNET,
+  verifyBallot,
+  type Evidence,
+} from "../../main/web/storefront/release/verifyBallot";
+import type { Deviations, Outcome, Published, Win } from "./publishedBallot";
 import { END, keys, publish, REAL, receiptOf, sha256, SIMULATED } from "./publishedBallot";
 
 const timeout = 30_000;
 vi.setConfig({ testTimeout: timeout });
 
-async function* inPieces(text, size = 333) {
+async function* inPieces(text: string, size = 333) {
   for (let from = 0; from < text.length; from += size) yield text.slice(from, from + size);
 }
 
-function inPage({ sale, list, result, outcomes, receipts }, more = {}) {
-  const seen = { listHash: sale.ballot.listHash, at: 0 };
+function inPage(
+  { sale, list, result, outcomes, receipts }: Published,
+  more: Partial<Evidence> = {},
+) {
+  const seen = { listHash: sale.ballot.listHash!, at: 0 };
   const files = { list: inPieces(list), result: inPieces(result), outcomes: inPieces(outcomes) };
   return verifyBallot({ sale, seen, receipts, keys, sha256, ...files, ...more });
 }
 
-function inScript({ sale, list, result, outcomes, receipts }) {
+/** Returns the verdict on a ballot that has to pass. */
+async function verified(ballot: Published) {
+  const verdict = await inPage(ballot);
+  assert(verdict.isRight);
+  return verdict;
+}
+
+type Files = Pick<Published, "sale" | "list"> & {
+  result?: string;
+  outcomes?: string;
+  receipts: string[];
+};
+
+function inScript({ sale, list, result, outcomes, receipts }: Files) {
   const directory = mkdtempSync(join(tmpdir(), "ballot"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
-  const save = (name, text) => {
+  const save = (name: string, text: string) => {
     writeFileSync(join(directory, name), text);
     return join(directory, name);
   };
-  const files = Object.entries({ sale: JSON.stringify(sale), list, result, outcomes })
-    .filter(([, text]) => text !== undefined)
-    .map(([name, text]) => save(name, text));
+  const files = Object.entries({ sale: JSON.stringify(sale), list, result, outcomes }).flatMap(
+    ([name, text]) => (text === undefined ? [] : save(name, text)),
+  );
   const options = [
     "--keys",
     save("keys", JSON.stringify({ keys })),
@@ -45,7 +66,7 @@ function inScript({ sale, list, result, outcomes, receipts }) {
   return spawnSync(process.execPath, command, { encoding: "utf8" });
 }
 
-test.each([
+test.each<[string, Deviations, string | undefined, string]>([
   ["a round of drand", {}, undefined, "before 2023-08-23T15:59:24.000Z"],
   ["no beacon", { round: {} }, "NO_BEACON", "used no beacon"],
   ["the simulator", { round: SIMULATED }, "OTHER_CHAIN", "not drand's public one"],
@@ -55,22 +76,22 @@ test.each([
   async (_, how, doubt, words) => {
     const ballot = publish(how);
 
-    const verdict = await inPage(ballot);
+    const verdict = await verified(ballot);
     const script = inScript(ballot);
 
     expect(verdict).toMatchObject({ isRight: true, lots: 5, excluded: 1, doubt });
     expect(script.stderr).toContain("Wine red: place 3 of 4 wins 1 unit.");
     expect(script).toMatchObject({ status: 0, stderr: expect.stringContaining(words) });
-    expect(script.stdout).toContain(`red 3 ${verdict.own.person} 1\n`);
+    expect(script.stdout).toContain(`red 3 ${verdict.own?.person} 1\n`);
   },
 );
 
 const ownKey = { ...SIMULATED, named: { ...SIMULATED.named, chainHash: QUICKNET.chainHash } };
-const toFriend = (wins) => wins.with(0, { ...wins[0], person: sha256("friend") });
+const toFriend = (wins: Win[]) => wins.with(0, { ...wins[0]!, person: sha256("friend") });
 
-test.each([
+test.each<[string, Deviations, string, string]>([
   ["another list", { terms: { listHash: sha256("first") } }, "LIST_CHANGED", "list is not the one"],
-  ["a second lot", { changeLots: (it) => [...it, it[2]] }, "LIST_CHANGED", "a person twice"],
+  ["a second lot", { changeLots: (it) => [...it, it[2]!] }, "LIST_CHANGED", "a person twice"],
   ["another limit", { listEnd: { winsMax: 2 } }, "OTHER_TERMS", "other terms"],
   ["an old round", { terms: { drawAt: "2024-01-01T00:00:00Z" } }, "OTHER_TERMS", "draw's time"],
   ["another secret", { secret: "other" }, "OTHER_LOTTERY", "the secret"],
@@ -84,7 +105,7 @@ test.each([
   expect(inScript(ballot)).toMatchObject({ status: 1, stderr: expect.stringContaining(words) });
 });
 
-test.each([
+test.each<[string, (list: string) => string]>([
   ["changed", (list) => list.replace("EXCLUDED", "ENTERED")],
   ["cut off", (list) => list.slice(0, -20)],
 ])("page and script notice a list that was %s", async (_, change) => {
@@ -125,7 +146,7 @@ test("the script says that it has checked no lot, and reports exclusions", () =>
 
 test("a list has to have the hash that the shop has signed", async () => {
   const ballot = publish();
-  const signed = (listHash) => ({ receipts: [receiptOf({ pool: "ballot", listHash })] });
+  const signed = (listHash?: string) => ({ receipts: [receiptOf({ pool: "ballot", listHash })] });
 
   expect(await inPage(ballot, signed(ballot.sale.ballot.listHash))).toMatchObject({
     isRight: true,
@@ -147,17 +168,19 @@ test.each([
   [{ paymentWindow: "PT24H", endsAt: "2025-01-01T00:00:00Z" }, undefined],
   [{ status: "CLOSED", endsAt: "2024-01-02T00:00:00Z" }, undefined],
 ])("a sale that shows %j is compared with the terms of its list", async (shown, because) => {
-  expect((await inPage(publish({ round: {}, shown }))).because).toBe(because);
+  const verdict = await inPage(publish({ round: {}, shown }));
+
+  expect(verdict.isRight ? undefined : verdict.because).toBe(because);
 });
 
 const IN_TIME = { at: "2024-01-01T01:00:00Z" };
-const ordered = [
+const ordered: Outcome[] = [
   ["ORDERED", "red", 1, 2],
   ["ORDERED", "red", 3, 1],
   ["ORDERED", "white", 4, 1],
 ];
-const lapsed = [...ordered, ["LAPSED", "red", 1, 2, IN_TIME]];
-const ended = (at) => ["CLOSED", "red", null, 0, { reason: "ENDED", at }];
+const lapsed: Outcome[] = [...ordered, ["LAPSED", "red", 1, 2, IN_TIME]];
+const ended = (at: string): Outcome => ["CLOSED", "red", null, 0, { reason: "ENDED", at }];
 
 test("page and script account for each bottle", async () => {
   const ballot = publish({
@@ -174,7 +197,7 @@ test("page and script account for each bottle", async () => {
     ],
   });
 
-  const { accounts, interventions } = (await inPage(ballot)).outcomes;
+  const { accounts, interventions } = (await verified(ballot)).outcomes!;
   const { stderr } = inScript(ballot);
 
   expect(accounts).toMatchObject([
@@ -187,16 +210,16 @@ test("page and script account for each bottle", async () => {
   expect(stderr).toContain("all outcomes match the draw and its rules");
 });
 
-test.each([
+test.each<[string, Outcome[]]>([
   ["an order for a lot that has not won", [["ORDERED", "red", 2, 2]]],
-  ["a second order", [...ordered, ordered[0]]],
+  ["a second order", [...ordered, ordered[0]!]],
   ["another person in a place", [["ORDERED", "red", 1, 2, { person: "friend" }]]],
   ["a payment without an order", [["PAID", "red", 1, 2]]],
   [
     "a time to pay that was cut",
     [...ordered, ["LAPSED", "red", 1, 2, { at: "2024-01-01T00:00:05Z" }]],
   ],
-  ["a paid order that lapses", [...ordered, ["PAID", "red", 1, 2], lapsed.at(-1)]],
+  ["a paid order that lapses", [...ordered, ["PAID", "red", 1, 2], lapsed.at(-1)!]],
   ["a place that was skipped", [...lapsed, ["PASSED_ON", "red", 4, 1]]],
   [
     "a place that is passed over below the limit",
@@ -235,7 +258,7 @@ test("a line of the outcomes cannot be left out", async () => {
   });
 });
 
-test.each([
+test.each<[string, Outcome[]]>([
   ["CANCELLED", [...ordered, ["CANCELLED", "red", 1, 2, { by: "STAFF" }]]],
   ["PAID", [...ordered, ["PAID", "red", 1, 2, { reason: "STAFF_INVOLVED" }]]],
   ["PAID", [...ordered, ["PAID", "red", 1, 2, { at: END }]]],
@@ -266,19 +289,19 @@ test.each([
     ],
   ],
 ])("%s is reported as an intervention", async (event, outcomes) => {
-  const verdict = await inPage(publish({ round: {}, outcomes }));
+  const verdict = await verified(publish({ round: {}, outcomes }));
 
-  expect(verdict.outcomes.interventions).toMatchObject([{ event }]);
+  expect(verdict.outcomes?.interventions).toMatchObject([{ event }]);
 });
 
 test("a payment within the order's own deadline is no intervention", async () => {
-  const outcomes = [...ordered, ["PAID", "red", 1, 2, { at: END, dueAt: END }]];
+  const outcomes: Outcome[] = [...ordered, ["PAID", "red", 1, 2, { at: END, dueAt: END }]];
 
-  expect((await inPage(publish({ round: {}, outcomes }))).outcomes.interventions).toEqual([]);
+  expect((await verified(publish({ round: {}, outcomes }))).outcomes?.interventions).toEqual([]);
 });
 
 test("an expiry in which staff had a part is not reported as going by the rules", async () => {
-  const expired = ["CANCELLED", "red", 1, 2, { by: "SHOP", reason: "STAFF_INVOLVED" }];
+  const expired: Outcome = ["CANCELLED", "red", 1, 2, { by: "SHOP", reason: "STAFF_INVOLVED" }];
   const ballot = publish({ round: {}, outcomes: [...ordered, expired] });
   const page = document.createElement("div");
 
@@ -297,37 +320,40 @@ test("a receipt that the shop has not signed proves nothing", async () => {
 });
 
 test("a lot is found in a long list before the draw", async () => {
-  const others = (lot) =>
+  const others = <Lot>(lot: Lot) =>
     Array.from({ length: 4096 }, (_, n) => ({ ...lot, person: sha256(`${n}`) }));
-  const ballot = publish({ changeLots: (lots) => [...lots, ...others(lots[1])] });
+  const ballot = publish({ changeLots: (lots) => [...lots, ...others(lots[1]!)] });
 
   const verdict = await inPage(ballot, { list: inPieces(ballot.list, 500_000), result: undefined });
 
   expect(verdict).toMatchObject({ lots: 4101, own: { units: [2, 0] }, rankings: undefined });
 });
 
-function open({ sale }) {
+function open({ sale }: Published) {
   const page = document.createElement("div");
   const titles = ["Almaviva", "Opus One"];
   const items = sale.items.map((it, index) => ({ ...it, wine: { title: titles[index] } }));
-  render(h(BallotProof, { release: sale, items }), page);
+  render(
+    h(BallotProof, { release: sale, items } as unknown as ComponentProps<typeof BallotProof>),
+    page,
+  );
   return page;
 }
 
 /** Presses the page's button with this text in its field, and waits for the verdict. */
-async function check(ballot, receipt) {
-  const files = {
+async function check(ballot: Published, receipt: string) {
+  const files: Record<string, string> = {
     lots: ballot.list,
     admissions: ballot.result,
     outcomes: ballot.outcomes,
     "receipt-keys": JSON.stringify({ keys }),
   };
-  vi.stubGlobal("fetch", async (path) => new Response(files[path.split("/").at(-1)]));
+  vi.stubGlobal("fetch", async (path: string) => new Response(files[path.split("/").at(-1)!]));
   const page = open(ballot);
-  page.querySelector("input").value = receipt;
-  page.querySelector("form").dispatchEvent(new Event("submit"));
+  page.querySelector("input")!.value = receipt;
+  page.querySelector("form")!.dispatchEvent(new Event("submit"));
   await expect
-    .poll(() => page.querySelector("[role=status]").textContent, { timeout })
+    .poll(() => page.querySelector("[role=status]")!.textContent, { timeout })
     .not.toBe("");
   return page;
 }
@@ -342,7 +368,7 @@ test("the page remembers the list that it saw before the round, and checks the d
 
   const page = await check(ballot, ballot.receipts[0]);
 
-  expect(page.querySelector(".success").textContent).toContain("Your place is 3 of 4");
+  expect(page.querySelector(".success")!.textContent).toContain("Your place is 3 of 4");
   expect(page.textContent).toContain("Almaviva: you requested 2.");
   expect(page.textContent).toContain("we could not foresee the order of the remaining entries");
   expect(page.textContent).toContain("We excluded 1 entry from the draw");
@@ -357,15 +383,15 @@ test("a browser that first sees the list after the round says what it cannot pro
 test("the page is green only for the reader's own lot, if that takes part", async () => {
   const ballot = publish({ round: {} });
   const ofExcluded = publish({ round: {}, claims: { sub: ballot.excluded, items: [1, 1] } });
-  const warningOf = async (receipt) => {
+  const warningOf = async (receipt: string) => {
     const page = await check(ballot, receipt);
     expect(page.querySelector(".success")).toBeNull();
-    return page.querySelector("[role=status] .warning").textContent;
+    return page.querySelector("[role=status] .warning")!.textContent;
   };
 
   expect(await warningOf("")).toContain("Your entry was not checked");
   expect(await warningOf(ofExcluded.receipts[0])).toContain("we excluded it from the draw");
-  user.set({ id: "another" });
+  user.set({ id: "another" } as Parameters<typeof user.set>[0]);
   expect(await warningOf(ballot.receipts[0])).toContain("it belongs to another account");
 });
 
@@ -385,7 +411,7 @@ test("page and script show what was written off before the list closed", async (
 });
 
 test("page and script show an order that staff have cancelled", async () => {
-  const outcomes = [...ordered, ["CANCELLED", "red", 3, 1, { by: "STAFF" }]];
+  const outcomes: Outcome[] = [...ordered, ["CANCELLED", "red", 3, 1, { by: "STAFF" }]];
   const ballot = publish({ round: {}, outcomes });
 
   const { textContent } = await check(ballot, ballot.receipts[0]);
@@ -411,9 +437,9 @@ test.each([
 
   act(() => render(h(ContradictedEntry, { sale: "ballot", shown }), page));
 
-  expect(page.querySelector(".danger").textContent).toContain(words);
+  expect(page.querySelector(".danger")!.textContent).toContain(words);
   expect(storedReceipt("ballot")).toBe(receipt);
-  act(() => [...page.querySelectorAll("button")].at(-1).click());
+  act(() => [...page.querySelectorAll("button")].at(-1)!.click());
   expect(page.textContent).toBe("");
   expect(storedReceipt("ballot")).toBe(shown);
 });

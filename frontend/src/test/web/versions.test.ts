@@ -1,3 +1,4 @@
+/// <reference types="node" />
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { dependencies } from "../../../package.json";
@@ -7,7 +8,7 @@ const WEB_JAR = /org\.webjars\.npm<\/groupId>\s*<artifactId>(.+?)<.*\s*<version>
 test("Maven bundles the libraries of package.json, in the same versions", () => {
   const properties = readFileSync("../pom.xml", "utf8");
   const bundled = [...readFileSync("pom.xml", "utf8").matchAll(WEB_JAR)].map(
-    ([, name, property]) => [name, properties.match(`<${property}>(.+?)<`)[1]],
+    ([, name, property]) => [name, properties.match(`<${property}>(.+?)<`)?.[1]],
   );
 
   const { preact: _vendored, ...webJars } = dependencies;

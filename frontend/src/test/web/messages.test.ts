@@ -1,24 +1,30 @@
+/// <reference types="vite/client" />
 import { IntlMessageFormat } from "intl-messageformat";
 import { describe, expect, test } from "vitest";
 import consoleLanguages from "../../../target/messages/consoleLanguages";
 import nativeNames from "../../../target/messages/languages";
 
-const files = import.meta.glob("../../main/web/messages/*/*.json", {
+type Tree<Leaf> = Leaf | { [name: string]: Tree<Leaf> };
+type Values = Record<string, string | number | boolean>;
+type Compiled = string | ((given: Values) => string);
+type Element = { type: number; value: string; options?: Record<string, { value: Element[] }> };
+
+const files = import.meta.glob<Tree<string>>("../../main/web/messages/*/*.json", {
   eager: true,
   import: "default",
 });
-const modules = import.meta.glob("../../../target/messages/*-*.ts", {
+const modules = import.meta.glob<Tree<Compiled>>("../../../target/messages/*-*.ts", {
   eager: true,
   import: "default",
 });
 
-const flatten = (value, key) =>
+const flatten = <Leaf extends Compiled>(value: Tree<Leaf>, key: string): [string, Leaf][] =>
   typeof value === "object"
     ? Object.entries(value).flatMap(([name, it]) => flatten(it, `${key}.${name}`))
     : [[key, value]];
 
 /** Returns the messages of all files whose path matches, by keys such as `first.layout.skip`. */
-const messagesIn = (all, pattern) =>
+const messagesIn = <Leaf extends Compiled>(all: Record<string, Tree<Leaf>>, pattern: string) =>
   new Map(
     Object.entries(all).flatMap(([path, content]) => {
       const part = path.match(pattern)?.[1];
@@ -26,21 +32,23 @@ const messagesIn = (all, pattern) =>
     }),
   );
 
-const written = (language) => messagesIn(files, `/${language}/(\\w+)\\.json`);
+const written = (language: string) => messagesIn<string>(files, `/${language}/(\\w+)\\.json`);
 const english = written("en");
 
 /** The console proposes one text for an email to customers. */
-const isForCustomers = (key) =>
+const isForCustomers = (key: string) =>
   !key.startsWith("console.") || key === "console.announcement.proposal";
 
-const parse = (message, language) =>
+const parse = (message: string, language: string) =>
   new IntlMessageFormat(message, language, {}, { ignoreTag: true });
+const elementsOf = (message: string, language: string) =>
+  parse(message, language).getAst() as Element[];
 
 /** The types of FormatJS's elements. */
 const [LITERAL, ARGUMENT, NUMBER, PLURAL, POUND] = [0, 1, 2, 6, 7];
 
 /** The names of the values that a message prints, unlike those that only choose a variant. */
-const printedIn = (elements, count) =>
+const printedIn = (elements: Element[], count = ""): string[] =>
   elements.flatMap(({ type, value, options = {} }) => {
     if (type === ARGUMENT || type === NUMBER) return value;
     if (type === POUND) return count;
@@ -51,17 +59,18 @@ const printedIn = (elements, count) =>
  * Words that may follow a number without a plural, because they are the same after 1 as after 2.
  * No noun and no verb belongs here.
  */
-const INVARIABLE = {
+const INVARIABLE: Record<string, RegExp> = {
   en: /^(after|and|at|back|done|for|from|in|more|not|of|on|or|to|too|left|found|missing|paid|sold|taken|written|\w+ed|g|s|min|MB)$/,
   fr: /^(à|après|au|avec|dans|de|en|et|ou|par|pour|sur|g|s|min|Mo)$/,
 };
 
-const variantsOf = ({ options = {} }) => Object.values(options).map((option) => option.value);
-const elementsIn = (elements) =>
+const variantsOf = ({ options = {} }: Element) =>
+  Object.values(options).map((option) => option.value);
+const elementsIn = (elements: Element[]): Element[] =>
   elements.flatMap((it) => [it, ...variantsOf(it).flatMap(elementsIn)]);
 
 /** Returns each printed value that a word follows, as its name and that word. */
-const wordsAfterValues = (elements, count, following = "") =>
+const wordsAfterValues = (elements: Element[], count = "", following = ""): [string, string][] =>
   elements.flatMap((it, index) => {
     const next = elements[index + 1];
     const rest = next ? (next.type === LITERAL ? next.value : "") : following;
@@ -74,13 +83,13 @@ const wordsAfterValues = (elements, count, following = "") =>
   });
 
 /** Returns the counts of a message that stand before a word, but have no form for 1. */
-function countsWithoutPlural(message, language, original = message) {
-  const ast = parse(message, language).getAst();
-  const numbers = elementsIn(parse(original, "en").getAst())
+function countsWithoutPlural(message: string, language: string, original = message) {
+  const ast = elementsOf(message, language);
+  const numbers = elementsIn(elementsOf(original, "en"))
     .filter(({ type }) => type === NUMBER || type === PLURAL)
     .map(({ value }) => value);
   const inflected = elementsIn(ast)
-    .filter(({ type, options }) => type === PLURAL && (options.one || options["=1"]))
+    .filter(({ type, options }) => type === PLURAL && (options?.one || options?.["=1"]))
     .map(({ value }) => value);
   return wordsAfterValues(ast)
     .filter(([name]) => numbers.includes(name) && !inflected.includes(name))
@@ -100,8 +109,8 @@ test.each([
 });
 
 /** Gives every placeholder the same value, except those in `others`. */
-const values = (value, others = {}) =>
-  new Proxy(others, { has: () => true, get: (_, name) => others[name] ?? value });
+const values = (value: number, others: Values = {}) =>
+  new Proxy(others, { has: () => true, get: (_, name: string) => others[name] ?? value });
 
 test("the console is in English, French and Korean", () => {
   expect(Object.keys(consoleLanguages)).toEqual(expect.arrayContaining(["en", "fr", "ko"]));
@@ -109,9 +118,9 @@ test("the console is in English, French and Korean", () => {
 
 describe.each(Object.keys(nativeNames))("the messages in %s", (language) => {
   const messages = [...written(language)];
-  const compiled = messagesIn(modules, `/${language}-(\\w+)\\.ts`);
-  const format = (key, given) => {
-    const message = compiled.get(key);
+  const compiled = messagesIn<Compiled>(modules, `/${language}-(\\w+)\\.ts`);
+  const format = (key: string, given: Values) => {
+    const message = compiled.get(key)!;
     return typeof message === "string" ? message : message(given);
   };
 
@@ -122,7 +131,8 @@ describe.each(Object.keys(nativeNames))("the messages in %s", (language) => {
   });
 
   test("have all of the console, and then it is offered, or nothing of it", () => {
-    const forStaff = (keys) => [...keys].filter((key) => !isForCustomers(key)).sort();
+    const forStaff = (keys: Iterable<string>) =>
+      [...keys].filter((key) => !isForCustomers(key)).sort();
     const hasConsole = language in consoleLanguages;
     const own = new Map(messages);
 
@@ -140,8 +150,8 @@ describe.each(Object.keys(nativeNames))("the messages in %s", (language) => {
     const lost = messages
       .filter(([key]) => english.has(key) && !mayDiffer.includes(key))
       .flatMap(([key, message]) => {
-        const printed = printedIn(parse(message, language).getAst());
-        return printedIn(parse(english.get(key), "en").getAst())
+        const printed = printedIn(elementsOf(message, language));
+        return printedIn(elementsOf(english.get(key)!, "en"))
           .filter((name) => !printed.includes(name))
           .map((name) => `${key}: {${name}}`);
       });
