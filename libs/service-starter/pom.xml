@@ -90,6 +90,11 @@
       <artifactId>spring-boot-starter-webmvc</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.standardwebhooks</groupId>
+      <artifactId>standardwebhooks</artifactId>
+      <version>1.3.0</version>
+    </dependency>
+    <dependency>
       <!-- For QrCode. -->
       <groupId>com.google.zxing</groupId>
       <artifactId>core</artifactId>

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.notification.staff.AdministratorNoticeJob;
 import com.winemall.starter.jobs.LeasedJob;
-import com.winemall.starter.secret.WebhookSigner;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -152,18 +151,18 @@ class WebhookDeliveryJob extends LeasedJob<WebhookEndpointRepository.LeasedEndpo
     private Attempt send(
             WebhookEndpointRepository.LeasedEndpoint endpoint, WebhookDelivery delivery) {
         var id = delivery.id().toString();
-        var timestamp = Long.toString(clock.instant().getEpochSecond());
+        long timestamp = clock.instant().getEpochSecond();
         var body = delivery.body().getBytes(UTF_8);
         var signatures =
                 endpoint.secrets().stream()
-                        .map(secret -> WebhookSigner.sign(secret, id, timestamp, body))
+                        .map(secret -> WebhookSecrets.sign(secret, id, timestamp, delivery.body()))
                         .collect(Collectors.joining(" "));
         var headers =
                 Map.of(
                         "webhook-id",
                         id,
                         "webhook-timestamp",
-                        timestamp,
+                        Long.toString(timestamp),
                         "webhook-signature",
                         signatures);
         return client.post(endpoint.url(), headers, body, TIMEOUT);

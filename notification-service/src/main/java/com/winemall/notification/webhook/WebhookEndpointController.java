@@ -6,7 +6,6 @@ import com.winemall.notification.content.StaffEmail.SecurityNotice;
 import com.winemall.notification.staff.AdministratorNoticeJob;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.secret.Secret;
-import com.winemall.starter.secret.WebhookSigner;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
@@ -119,7 +118,7 @@ class WebhookEndpointController {
         StepUpRequiredException.check(clock.instant());
         requireAllowed(body.url());
         var id = ids.next();
-        var secret = WebhookSigner.newSecret();
+        var secret = WebhookSecrets.create();
         transaction.executeWithoutResult(_ -> {
             if (!endpoints.add(id, body, secret)) {
                 throw new ProblemException(
@@ -192,7 +191,7 @@ class WebhookEndpointController {
     WebhookSecret replaceSecret(@PathVariable UUID id, Caller caller) {
         StepUpRequiredException.check(clock.instant());
         boolean endsEarlierSecret = find(id).previousSecretUntil() != null;
-        var secret = WebhookSigner.newSecret();
+        var secret = WebhookSecrets.create();
         transaction.executeWithoutResult(_ -> {
             endpoints.replaceSecret(id, secret);
             notifyAdministrators(SecurityChange.WEBHOOK_SECRET_REPLACED, id, caller);

@@ -19,7 +19,6 @@ import com.winemall.starter.clients.api.StockLookupApi.WineStock;
 import com.winemall.starter.jobs.GaugePoller;
 import com.winemall.starter.messaging.Received;
 import com.winemall.starter.secret.Secret;
-import com.winemall.starter.secret.WebhookSigner;
 import com.winemall.starter.web.Paging;
 import com.winemall.test.NeedsBackends;
 import com.winemall.test.TestClock;
@@ -48,7 +47,7 @@ class WebhooksIT {
     private final EmailDatabase database = EmailDatabase.empty();
     private final TestClock clock = new TestClock(Instant.parse("2026-03-05T05:00:00Z"));
     private final Receiver receiver = new Receiver();
-    private final Secret secret = WebhookSigner.newSecret();
+    private final Secret secret = WebhookSecrets.create();
     private final WebhookEndpointRepository endpoints = endpointsWith(OLD_KEY);
     private final WebhookDeliveryRepository deliveries =
             new WebhookDeliveryRepository(database.jdbc, JsonMapper.shared(), clock);
@@ -296,7 +295,7 @@ class WebhooksIT {
     @Test
     void both_secrets_sign_for_a_day() {
         var id = add("/", WebhookTopic.ORDERS);
-        var next = WebhookSigner.newSecret();
+        var next = WebhookSecrets.create();
         endpoints.replaceSecret(id, next);
 
         for (boolean signsWithOld : List.of(true, false)) {

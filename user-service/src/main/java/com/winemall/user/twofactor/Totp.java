@@ -3,7 +3,6 @@ package com.winemall.user.twofactor;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
-import java.math.BigInteger;
 import java.net.URLEncoder;
 import java.security.InvalidKeyException;
 import java.security.MessageDigest;
@@ -11,14 +10,12 @@ import java.time.Instant;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import javax.crypto.spec.SecretKeySpec;
+import org.apache.commons.codec.binary.Base32;
 
 /// Time-based one-time passwords as all apps know them: six digits, a new code every 30 seconds.
 final class Totp {
 
     static final int SECRET_BYTES = 20;
-
-    private static final String BASE_32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
-    private static final int BASE_32_LENGTH = SECRET_BYTES * 8 / 5;
 
     /// Codes of the previous and the next time step are accepted too, because the clocks of phones
     /// are never exactly right.
@@ -51,11 +48,7 @@ final class Totp {
 
     /// The secret as people type it (RFC 4648).
     static String base32(byte[] secret) {
-        var text = new StringBuilder();
-        for (char digit : new BigInteger(1, secret).toString(32).toCharArray()) {
-            text.append(BASE_32.charAt(Character.digit(digit, 32)));
-        }
-        return "A".repeat(BASE_32_LENGTH - text.length()) + text;
+        return new Base32().encodeToString(secret);
     }
 
     /// What the QR code for the app says.
