@@ -1134,7 +1134,7 @@ components:
             heldUntil: "2026-01-02T03:30:00Z"
     PaymentPageOpened:
       name: PaymentPageOpened
-      description: "The customer has gone to the payment provider's page, 15 seconds or more after ordering, which postpones the payment request email. The order keeps its status, and the saga does not read this event."
+      description: "The customer has gone to the payment provider's page, which postpones the payment request email. The order keeps its status, and the saga does not read this event."
       headers:
         type: object
         properties:

@@ -132,11 +132,10 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                         from unnest(:orders::text[], :times::timestamptz[]) as paying (order_id, until)
                         where cause = paying.order_id and kind in (%s)
                           and status in ('WAITING_FOR_ADDRESS', 'PENDING')
-                          and due_at < paying.until - :secondsMin * interval '1 second'
+                          and due_at < paying.until
                         """
                                 .formatted(PAYMENT_REQUEST_KINDS))
                 .param("orders", texts(payments, PaymentPageOpened::orderId))
-                .param("secondsMin", PaymentPageOpened.POSTPONEMENT_MIN.toSeconds())
                 .param(
                         "times",
                         texts(

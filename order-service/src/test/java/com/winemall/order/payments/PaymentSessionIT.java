@@ -12,8 +12,6 @@ import com.winemall.order.Shop;
 import com.winemall.settings.LegalText;
 import com.winemall.settings.LegalTexts;
 import com.winemall.starter.settings.SettingsReadModel;
-import com.winemall.test.TestClock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -61,7 +59,6 @@ class PaymentSessionIT {
     @Test
     void the_same_request_can_choose_delivery() {
         var order = shop.paymentRequested();
-        TestClock.RUNNING.advance(Duration.ofSeconds(15));
         var checkout =
                 """
                 {"fulfilment": {"type": "DELIVERY", "address": {

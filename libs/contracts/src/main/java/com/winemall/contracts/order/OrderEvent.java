@@ -131,17 +131,12 @@ public sealed interface OrderEvent extends Message {
     record PaymentExtended(OrderId orderId, long version, Instant paymentDueAt, Instant heldUntil)
             implements OrderEvent {}
 
-    /// The customer has gone to the payment provider's page, 15 seconds or more after ordering,
-    /// which postpones the payment request email. The order keeps its status, and the saga does not
-    /// read this event.
+    /// The customer has gone to the payment provider's page, which postpones the payment request
+    /// email. The order keeps its status, and the saga does not read this event.
     ///
     /// @param paymentDueAt the payment deadline
     record PaymentPageOpened(OrderId orderId, long version, Instant openedAt, Instant paymentDueAt)
-            implements OrderEvent {
-
-        /// A shorter postponement of the email is worth neither a message nor an update.
-        public static final Duration POSTPONEMENT_MIN = Duration.ofSeconds(15);
-    }
+            implements OrderEvent {}
 
     /// The customer will pay at pick-up or by transfer, and the stock is held until the deadline.
     /// Resent if the customer changes the payment method.

@@ -84,16 +84,12 @@ public record PaymentRules(Order order, OrderBatch batch) {
             return Optional.of(new Outcome.PickupRequired(order));
         }
         completeCheckout(requested, termsVersion, confirmedAge);
-        // The checkout begins the payment, whose result has a webhook.
-        batch.ordersWithEvent.add(order.id());
-        if (!batch.now.isBefore(order.placedAt().plus(PaymentPageOpened.POSTPONEMENT_MIN))) {
-            batch.publish(
-                    new PaymentPageOpened(
-                            order.id(),
-                            order.version(),
-                            batch.now,
-                            Objects.requireNonNull(order.paymentDueAt())));
-        }
+        batch.publish(
+                new PaymentPageOpened(
+                        order.id(),
+                        order.version(),
+                        batch.now,
+                        Objects.requireNonNull(order.paymentDueAt())));
         return Optional.empty();
     }
 

@@ -154,15 +154,14 @@ class PaymentRulesTest {
     }
 
     @Test
-    void a_prompt_checkout_sends_no_message() {
-        var it = anOrder().paymentRequested().at(NOON.plusSeconds(14));
+    void a_checkout_sends_no_webhook_of_its_own() {
+        var it = anOrder().paymentRequested();
         var pickup = Fulfilment.pickup(STORE.id());
 
         it.change(order -> order.payment().checkOut(pickup, "v1", 18));
 
         assertThat(it.order.fulfilment()).isEqualTo(pickup);
         assertThat(it.batch.ordersToNotifyAbout()).containsExactly(it.order);
-        assertThat(it.batch.events()).isEmpty();
         assertThat(it.batch.orderUpdatedEvents()).isEmpty();
     }
 
