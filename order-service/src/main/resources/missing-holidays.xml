@@ -11,7 +11,7 @@
       <Fixed month="MAY" day="4" validFrom="2032" validTo="2032"/>
     </Holidays>
   </SubConfigurations>
-  <!-- Jollyday uses the Western Easter: findings/jollyday-gives-cyprus-the-western-easter.sh -->
+  <!-- Jollyday 2.19.0 gives Cyprus the Western Easter instead of the Orthodox one. -->
   <SubConfigurations hierarchy="cy" description="Cyprus">
     <Holidays>
       <ChristianHoliday type="CLEAN_MONDAY" chronology="JULIAN"/>

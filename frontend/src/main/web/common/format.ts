@@ -6,7 +6,7 @@ import { shop } from "./shop";
 /** Times are in the shop's zone, wherever the customer is. */
 const timeZone = shop.zone;
 // The number of decimals comes from the shop, because browsers use their own for some currencies,
-// such as none for the forint.
+// such as none for the forint since CLDR 48.
 const { currency, currencyDigits: digits } = shop;
 /** English dates are written the British way, with the day first. */
 const locale = language === "en" ? "en-GB" : language;

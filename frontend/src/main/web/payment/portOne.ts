@@ -14,6 +14,7 @@ const OPENED_FROM = "portOneOpenedFrom";
 
 declare const PortOne: typeof Sdk;
 
+/** The loader of @portone/browser-sdk 0.1.11 never tries again after a failed download. */
 const load = async () => void (typeof PortOne === "undefined" && (await loadScript(SCRIPT)));
 
 /**

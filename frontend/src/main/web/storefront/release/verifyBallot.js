@@ -406,7 +406,7 @@ async function isRound(signed, { publicKey, scheme, round }) {
   if (!/^[0-9a-f]{64}:[0-9a-f]{96}$/.test(`${signed.randomness}:${signed.signature}`)) return false;
   if (BigInt.asUintN(381, BigInt(`0x${signed.signature}`)) >= FIELD) return false;
   const { fetchBeacon } = await import("../../../../../vendor/drand-client/index.mjs");
-  // drand-client verifies only what it fetches, so it gets a client that returns the given round.
+  // drand-client 1.4.2 verifies only what it fetches, so this client returns the given round.
   const client = {
     options: { disableBeaconVerification: false },
     get: async () => signed,

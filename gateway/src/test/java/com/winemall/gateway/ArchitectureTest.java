@@ -57,7 +57,7 @@ class ArchitectureTest {
 
     @Test
     void the_modules_use_only_what_they_declare() {
-        // verify() throws only once in a JVM, so a second attempt of this test would pass.
+        // Spring Modulith 2.1.1's verify() throws only once in a JVM, so a rerun would pass.
         ApplicationModules.of(GatewayApplication.class).detectViolations().throwIfPresent();
     }
 }

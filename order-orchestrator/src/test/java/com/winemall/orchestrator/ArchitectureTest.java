@@ -16,7 +16,7 @@ class ArchitectureTest {
     /// A module uses only the modules that its `package-info` allows, and only their API.
     @Test
     void the_modules_keep_to_their_walls() {
-        // verify() throws only once in a JVM, so a second attempt of this test would pass.
+        // Spring Modulith 2.1.1's verify() throws only once in a JVM, so a rerun would pass.
         ApplicationModules.of(OrchestratorApplication.class).detectViolations().throwIfPresent();
     }
 }

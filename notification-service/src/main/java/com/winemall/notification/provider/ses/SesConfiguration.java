@@ -47,8 +47,8 @@ class SesConfiguration {
     SesV2Client ses(SesSettings settings, EmailSettings emails, Environment environment) {
         boolean isSimulator = Providers.of(environment).email() == Providers.Email.SIMULATOR;
         settings.checkEndpoint(isSimulator);
-        // By default the JDK keeps only five idle connections to a host, so most emails would need
-        // a new TLS handshake.
+        // JDK 25 keeps only five idle connections to a host, so most emails would need a new TLS
+        // handshake. It reads this property once, at the JVM's first use of HttpURLConnection.
         System.setProperty("http.maxConnections", "256");
         var builder =
                 SesV2Client.builder()
