@@ -84,6 +84,7 @@ final class OrderRowMapper {
                             column("replaces", "uuid", Order::replaces),
                             column("reinstates", "uuid", it -> it.offline().reinstates()),
                             column("offline_payment", "jsonb", it -> json(it.offlinePayment())),
+                            column("basis", "jsonb", OrderRowMapper::basisJson),
                             column("wait_until", "timestamptz", Order::waitUntil),
                             column(
                                     "unattended_payment_seconds",

@@ -476,6 +476,11 @@ public final class StoredOrder {
     }
 
     public static OrderCompleted completed(long version, long discount, long deliveryCost) {
+        return completed(version, discount, deliveryCost, null);
+    }
+
+    public static OrderCompleted completed(
+            long version, long discount, long deliveryCost, PriceTerms terms) {
         var lines =
                 List.of(
                         new PricedLine(ALMAVIVA, LocalizedText.of("Almaviva"), 30_000, 2),
@@ -494,7 +499,7 @@ public final class StoredOrder {
                 null,
                 null,
                 null,
-                null,
+                terms,
                 null);
     }
 
