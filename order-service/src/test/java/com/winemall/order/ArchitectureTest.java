@@ -14,7 +14,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaFieldAccess.AccessType;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -25,6 +24,7 @@ import com.winemall.firstcome.pool.Wave;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.Internal;
+import com.winemall.order.orders.core.order.ProgressBuilder;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.order.sales.SaleChangeService;
@@ -134,12 +134,14 @@ class ArchitectureTest {
 
     @ArchTest
     static void every_status_change_is_checked_against_the_transition_table(JavaClasses all) {
-        var status = all.get("com.winemall.order.orders.core.order.OrderState").getField("status");
+        var setters =
+                all.stream()
+                        .flatMap(it -> it.getMethodCallsFromSelf().stream())
+                        .filter(it ->
+                                it.getTargetOwner().isAssignableTo(ProgressBuilder.With.class))
+                        .filter(it -> it.getName().equals("withStatus"));
 
-        assertThat(status.getAccessesToSelf())
-                .filteredOn(it -> it.getAccessType() == AccessType.SET)
-                .map(it -> it.getOrigin().getName())
-                .containsExactlyInAnyOrder("<init>", "changeStatus");
+        assertThat(setters).map(it -> it.getOrigin().getName()).containsExactly("changeStatus");
     }
 
     @ArchTest

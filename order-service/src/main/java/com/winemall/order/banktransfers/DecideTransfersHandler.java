@@ -243,7 +243,7 @@ class DecideTransfersHandler {
         if (transfer.notCountedReason() != null) {
             return Result.NOT_COUNTED;
         }
-        if (transfer.decision() != null || order.offline().reinstatedAs() != null) {
+        if (transfer.decision() != null || order.corrections().reinstatedAs() != null) {
             return Result.CHANGED;
         }
         if (duties.barsCallerFrom(order.customerId())) {

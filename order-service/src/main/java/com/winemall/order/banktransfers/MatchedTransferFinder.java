@@ -30,7 +30,7 @@ class MatchedTransferFinder implements MatchedTransferLookup {
         Map<OrderId, OrderId> successors = new HashMap<>();
         for (var order : candidates) {
             byId.put(order.id(), order);
-            var predecessor = order.offline().reinstates();
+            var predecessor = order.placement().reinstates();
             if (predecessor != null) {
                 successors.put(predecessor, order.id());
             }

@@ -111,7 +111,7 @@ class OrderMatcher {
                         : orders.findAll(orders.awaitingTransfer()).stream()
                                 .filter(it -> amounts.contains(it.offline().moneyMissing()))
                                 .filter(it -> !matchedOrders.contains(it.id()))
-                                .sorted(Comparator.comparing(Order::placedAt))
+                                .sorted(Comparator.comparing(it -> it.placement().at()))
                                 .toList();
         Map<CustomerId, Name> names = new HashMap<>();
         var customers = awaited.stream().map(Order::customerId).collect(Collectors.toSet());
@@ -126,8 +126,8 @@ class OrderMatcher {
         var found = byId(ids);
         found.replaceAll((_, order) -> {
             var latest = order;
-            while (latest.offline().reinstatedAs() != null) {
-                var successor = Objects.requireNonNull(latest.offline().reinstatedAs());
+            while (latest.corrections().reinstatedAs() != null) {
+                var successor = Objects.requireNonNull(latest.corrections().reinstatedAs());
                 latest = orders.find(successor).orElseThrow();
             }
             return latest;

@@ -50,7 +50,7 @@ class TransferInvolvementRecorder {
             var order = match == null ? null : matched.get(match.orderId());
             boolean pays = order != null && paysInFull(transfer, order);
             if (order != null) {
-                var deadline = order.paymentDueAt();
+                var deadline = order.deadline().paymentDueAt();
                 var from = pays && deadline != null && deadline.isAfter(now) ? deadline : now;
                 times.merge(order.id().value(), from, (a, b) -> a.isBefore(b) ? a : b);
             }

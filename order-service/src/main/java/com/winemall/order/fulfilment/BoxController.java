@@ -118,11 +118,11 @@ class BoxController {
                         .toList();
         return new Box(
                 others.stream()
-                        .filter(order.handover()::travelsWith)
+                        .filter(order.dispatch()::travelsWith)
                         .map(it -> OrderView.of(it, caller))
                         .toList(),
                 others.stream()
-                        .filter(it -> !order.handover().travelsWith(it))
+                        .filter(it -> !order.dispatch().travelsWith(it))
                         .map(it -> OrderView.of(it, caller))
                         .toList(),
                 all.size() >= BoxRules.ORDERS_MAX);

@@ -64,7 +64,7 @@ class InvoiceStateReader {
                 .of(order)
                 .or(() ->
                         orders.find(order)
-                                .map(it -> it.offline().reinstates())
+                                .map(it -> it.placement().reinstates())
                                 .flatMap(this::addressOf));
     }
 

@@ -170,7 +170,7 @@ class OrderInvoiceController {
         return shop.invoices().enabled()
                 && !order.status().isEnded()
                 && !order.isRefunded()
-                && order.replaces() == null
+                && order.placement().replaces() == null
                 && states.isUnpaid(order.id());
     }
 

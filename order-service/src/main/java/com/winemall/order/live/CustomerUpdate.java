@@ -24,9 +24,11 @@ public record CustomerUpdate(CustomerId customerId, long version, Frame frame) {
                         Kind.ORDER,
                         order.id().value(),
                         order.status().name(),
-                        order.reason() == null ? null : order.reason().name(),
-                        order.position() == null ? null : order.position().longValue(),
-                        order.updatedAt(),
+                        order.progress().reason() == null ? null : order.progress().reason().name(),
+                        order.progress().position() == null
+                                ? null
+                                : order.progress().position().longValue(),
+                        order.progress().updatedAt(),
                         OrderView.of(order),
                         checkout));
     }

@@ -257,12 +257,12 @@ public class OrderChangeService {
             log.atInfo().addKeyValue("orderId", order.id()).log("order placed");
         }
         for (var order : batch.changedOrders()) {
-            if (order.status() != order.statusBefore()) {
+            if (order.status() != order.stateBefore().progress().status()) {
                 log.atInfo()
                         .addKeyValue("orderId", order.id())
-                        .addKeyValue("from", order.statusBefore())
+                        .addKeyValue("from", order.stateBefore().progress().status())
                         .addKeyValue("to", order.status())
-                        .addKeyValue("reason", order.reason())
+                        .addKeyValue("reason", order.progress().reason())
                         .log("order status changed");
             }
         }

@@ -138,7 +138,7 @@ public class OrderLimitPolicy {
         if (before.lapsedAt() != null) {
             return Optional.of(new Outcome.Paused(before.lapsedAt().plus(OFFLINE_LAPSE_WINDOW)));
         }
-        if (GRANTED.contains(order.origin())) {
+        if (GRANTED.contains(order.terms().origin())) {
             return Optional.empty();
         }
         return limitExceededBy(
@@ -174,6 +174,6 @@ public class OrderLimitPolicy {
     }
 
     private static boolean isBackorder(Order order) {
-        return order.whenOutOfStock() == WhenOutOfStock.BACKORDER;
+        return order.terms().whenOutOfStock() == WhenOutOfStock.BACKORDER;
     }
 }

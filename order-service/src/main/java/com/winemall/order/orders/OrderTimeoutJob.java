@@ -51,7 +51,7 @@ class OrderTimeoutJob implements PollingJob {
             // An order that still waits for its customer has got more time.
             boolean waitsForCustomer =
                     order.status() == OrderStatus.NOTPAYED || order.status() == OrderStatus.READY;
-            if (order.status() == order.statusBefore() && !waitsForCustomer) {
+            if (order.status() == order.stateBefore().progress().status() && !waitsForCustomer) {
                 log.atWarn()
                         .addKeyValue("orderId", order.id())
                         .addKeyValue("status", order.status())

@@ -139,7 +139,7 @@ public class PlaceOrderHandler implements CommitOwner {
                 new HashMap<>(
                         limits.check(
                                 commands.stream().map(PlaceOrder::order).toList(),
-                                order -> order.origin() == OrderOrigin.STAFF));
+                                order -> order.terms().origin() == OrderOrigin.STAFF));
         rejections.putAll(
                 networkLimits.admit(
                         commands.stream()
@@ -174,7 +174,7 @@ public class PlaceOrderHandler implements CommitOwner {
                                 Order::id,
                                 order ->
                                         switch (rejections.get(order.id())) {
-                                            case null -> order.units();
+                                            case null -> order.bill().units();
                                             case Outcome.TooManyUnpaid rejection ->
                                                     limits.unitsWithin(rejection, order).count();
                                             default -> 0;

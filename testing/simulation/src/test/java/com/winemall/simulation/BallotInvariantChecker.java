@@ -198,7 +198,7 @@ final class BallotInvariantChecker {
                 .map(orders::get)
                 .filter(it -> it.status() == OrderStatus.TIMEOUT)
                 .forEach(order ->
-                        order.remainingLines().forEach(it -> staffHaveTakenFrom(order, it)));
+                        order.bill().remainingLines().forEach(it -> staffHaveTakenFrom(order, it)));
         var reported = verifier.interventions.stream().map(BallotInvariantChecker::lotOf).toList();
         require(reported.containsAll(takenByStaff), "staff have taken bottles unnoticed");
         for (var line : verifier.interventions) {
@@ -231,7 +231,7 @@ final class BallotInvariantChecker {
                 continue;
             }
             var how = staffInvolved.get(order.id());
-            for (var line : order.remainingLines()) {
+            for (var line : order.bill().remainingLines()) {
                 boolean isReported = isMarked(verifier, order, line);
                 require(how == null || isReported, order.id() + " lapsed cleanly after " + how);
                 require(
@@ -252,7 +252,7 @@ final class BallotInvariantChecker {
             if (order.status().isPaid() && staffInvolvedUnpaid.contains(order.id())) {
                 var how = staffInvolved.get(order.id());
                 require(
-                        order.remainingLines().stream()
+                        order.bill().remainingLines().stream()
                                 .allMatch(it -> isMarked(verifier, order, it)),
                         order.id() + " was paid cleanly after " + how);
                 occurred.add("paid after a write by staff");

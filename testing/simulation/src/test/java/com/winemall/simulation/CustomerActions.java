@@ -184,7 +184,7 @@ final class CustomerActions {
     /// Sales and offline payments need a confirmed address.
     private static boolean isGuestOrder(Order order) {
         return Customer.of(order) == Customer.PARK
-                && order.saleId() == null
+                && order.terms().saleId() == null
                 && order.offlinePayment() == null;
     }
 
@@ -202,7 +202,7 @@ final class CustomerActions {
             var order = shop.orders.get(notes.id);
             notes.customer = Customer.of(order);
             for (var other :
-                    Stream.of(order.handover().boxId(), order.replaces())
+                    Stream.of(order.handover().boxId(), order.placement().replaces())
                             .filter(Objects::nonNull)
                             .toList()) {
                 if (Customer.of(shop.orders.get(other)) != notes.customer) {
@@ -230,7 +230,7 @@ final class CustomerActions {
                                         it -> it.guest().emailCorrected(2, code)));
         context.log(
                 "%s corrects the email address of %s.", context.notes().customer, context.notes());
-        if (context.order().status() == READY && !code.equals(context.order().handover().code())) {
+        if (context.order().status() == READY && !code.equals(context.order().dispatch().code())) {
             throw new Violation(
                     context.notes() + " has kept the code that went to a wrong address");
         }
@@ -269,7 +269,7 @@ final class CustomerActions {
                                 it.customer == notes.customer
                                         && shop.orders.get(it.id).status() == PREPARING)
                         .toList();
-        if (paid.isEmpty() || context.order().handover().isAddedToBox()) {
+        if (paid.isEmpty() || context.order().dispatch().isAddedToBox()) {
             return;
         }
         addToBox(context, context.oneOf(paid));
@@ -279,7 +279,7 @@ final class CustomerActions {
         var shop = context.shop();
         var notes = context.notes();
         shop.run(shop.orders.addToBox(notes.id, first.id));
-        if (context.order().handover().isAddedToBox()) {
+        if (context.order().dispatch().isAddedToBox()) {
             context.log("%s adds %s to the box of %s.", notes.customer, notes, first);
         }
     }
@@ -364,12 +364,12 @@ final class CustomerActions {
             notes.reasons.put(wine, reason);
             notes.announced = notes.announced.plus(bottles);
         }
-        if (isInShop && context.order().replaces() == null) {
+        if (isInShop && context.order().placement().replaces() == null) {
             context.invariants()
                     .withdrewInShop(notes, outcome instanceof WithdrawalRules.Outcome.Done);
         } else if (!(outcome instanceof WithdrawalRules.Outcome.Done)
                 && context.order().status().isDispatched()
-                && context.order().replaces() == null) {
+                && context.order().placement().replaces() == null) {
             context.log(
                     "%s wants to return %s of %s, and is rejected.",
                     notes.customer, bottles, notes);

@@ -19,7 +19,7 @@ record Goods(OrderNotes notes, Bottles kept, Bottles missing) {
         return new Goods(
                 notes,
                 Bottles.NONE,
-                order.reason() == CancelReason.CUSTOMER_REQUEST
+                order.progress().reason() == CancelReason.CUSTOMER_REQUEST
                         ? notes.takenOutByShop
                         : notes.wanted());
     }

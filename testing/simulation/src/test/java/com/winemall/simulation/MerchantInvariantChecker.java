@@ -194,7 +194,7 @@ final class MerchantInvariantChecker {
                 "The bank has the money of %s, or may take it.",
                 notes);
         requireCash(notes);
-        var replaced = order(notes).replaces();
+        var replaced = order(notes).placement().replaces();
         if (replaced != null) {
             var first = shop.notesOf(replaced);
             requireCash(first);
@@ -216,7 +216,7 @@ final class MerchantInvariantChecker {
 
     private void thePriceIsRight(OrderNotes notes) {
         var order = order(notes);
-        if (order.replaces() != null) {
+        if (order.placement().replaces() != null) {
             requirePrice(notes, notes.kept, shop.cost(notes), 0, 0);
         } else if (order.status() == OrderStatus.NOTPAYED) {
             var box = paidBoxOf(notes);
@@ -228,7 +228,7 @@ final class MerchantInvariantChecker {
                     order.total(),
                     goods.price() + (isDeliveryOnTheShop(box) ? 0 : delivery),
                     goods.price() + delivery);
-        } else if (notes.bought != null && !order.handover().isAddedToBox()) {
+        } else if (notes.bought != null && !order.dispatch().isAddedToBox()) {
             var box = paidBoxOf(notes);
             long cost = box.sum(shop::cost);
             if (box.sum(this::chargedBack) == 0 && checked.add(List.of(box, cost, isBooked(box)))) {
@@ -275,15 +275,15 @@ final class MerchantInvariantChecker {
                 .anyMatch(it ->
                         it.handover().boxId() != null
                                 && it.status().isEnded()
-                                && (!it.handover().isAddedToBox() || it.bill().deliveryCost() > 0));
+                                && (!it.dispatch().isAddedToBox() || it.bill().deliveryCost() > 0));
     }
 
     private void eachBoxIsPaidFor(OrderNotes notes) {
         var order = order(notes);
         require(
-                !order.handover().isAddedToBox()
+                !order.dispatch().isAddedToBox()
                         || order.status().isEnded()
-                        || shop.orders.get(order.handover().boxId()).reason()
+                        || shop.orders.get(order.handover().boxId()).progress().reason()
                                 != CancelReason.CUSTOMER_REQUEST,
                 NO_CHEAPER,
                 "%s has cancelled the order that paid for the delivery of %s.",
@@ -362,7 +362,9 @@ final class MerchantInvariantChecker {
         for (var notes : shop.notes()) {
             var deadline = deadlineOf(order(notes));
             if (deadline != null && deadline.isAfter(shop.now())) {
-                var from = Collections.max(List.of(shop.now(), order(notes).deadlineCountsFrom()));
+                var from =
+                        Collections.max(
+                                List.of(shop.now(), order(notes).deadline().deadlineCountsFrom()));
                 left.put(notes, Duration.between(from, deadline));
             }
         }
@@ -385,7 +387,7 @@ final class MerchantInvariantChecker {
 
     private static Instant deadlineOf(Order order) {
         return switch (order.status()) {
-            case NOTPAYED -> order.paymentDueAt();
+            case NOTPAYED -> order.deadline().paymentDueAt();
             case READY -> order.handover().pickup().collectBy();
             default -> null;
         };
@@ -395,7 +397,8 @@ final class MerchantInvariantChecker {
         for (var notes : shop.notes()) {
             var order = order(notes);
             boolean isMissed =
-                    order.reason() == CancelReason.OVERDUE || order.status() == OrderStatus.TIMEOUT;
+                    order.progress().reason() == CancelReason.OVERDUE
+                            || order.status() == OrderStatus.TIMEOUT;
             var promised =
                     notes.promisedUntil.get(
                             order.handover().pickup() == null
@@ -406,7 +409,7 @@ final class MerchantInvariantChecker {
                     DEADLINES,
                     "The shop has cancelled %s before the day that staff have promised.",
                     notes);
-            if (order.reason() == CancelReason.OVERDUE && chargedBack(notes) == 0) {
+            if (order.progress().reason() == CancelReason.OVERDUE && chargedBack(notes) == 0) {
                 requireTime(
                         notes.timeToAct(OrderStatus.READY),
                         SimulatedShop.TIME_TO_COLLECT,
@@ -425,7 +428,7 @@ final class MerchantInvariantChecker {
                                     OrderOrigin.STAFF,
                                     OrderOrigin.ALLOCATION_REQUEST,
                                     OrderOrigin.BALLOT)
-                            .contains(order.origin())) {
+                            .contains(order.terms().origin())) {
                 requireTime(
                         notes.timeToAct(OrderStatus.NOTPAYED),
                         SimulatedShop.LONG_TIME_TO_PAY,
@@ -547,7 +550,8 @@ final class MerchantInvariantChecker {
         return box.orders().stream()
                         .flatMap(it -> shop.orders.refundsOf(it.notes().id).stream())
                         .allMatch(it -> it.state().isPaid())
-                && box.orders().stream().noneMatch(it -> order(it.notes()).offline().isCorrected());
+                && box.orders().stream()
+                        .noneMatch(it -> order(it.notes()).corrections().isCorrected());
     }
 
     // 7. The shop's fault never makes the remaining bottles dearer.
@@ -555,7 +559,7 @@ final class MerchantInvariantChecker {
     /// Is called when bottles have left an order through the fault of the shop. An amount that was
     /// refunded before stays with the remaining bottles, as far as those cost anything.
     void shopTookOutBottles(OrderNotes notes, Bottles bottles, long costBefore) {
-        if (order(notes).status().isEnded() || order(notes).replaces() != null) {
+        if (order(notes).status().isEnded() || order(notes).placement().replaces() != null) {
             return;
         }
         // A line's saving is averaged, so the customer's own cancellations can lower its unit
@@ -772,7 +776,7 @@ final class MerchantInvariantChecker {
         for (var notes : unpaid.reversed()) {
             var order = order(notes);
             // Only the ids of ordinary orders rise with time in this shop.
-            if (order.saleId() != null) {
+            if (order.terms().saleId() != null) {
                 continue;
             }
             if (order.status().isEnded()) {
@@ -782,11 +786,11 @@ final class MerchantInvariantChecker {
                         "%s has lost its bottles before its turn.",
                         notes);
                 require(
-                        order.reason() == CancelReason.SOLD_AT_POS,
+                        order.progress().reason() == CancelReason.SOLD_AT_POS,
                         POS,
                         "%s has ended as %s.",
                         notes,
-                        order.reason());
+                        order.progress().reason());
                 needed -= notes.kept.count(wine);
             } else {
                 isNewerKept = true;
@@ -803,7 +807,7 @@ final class MerchantInvariantChecker {
         int minimum = shop.saleOf(order).map(it -> it.current().plan().minimumBottles()).orElse(0);
         require(
                 order.status().isEnded()
-                        || order.origin() == OrderOrigin.ALLOCATION_REQUEST
+                        || order.terms().origin() == OrderOrigin.ALLOCATION_REQUEST
                         || notes.wanted().singleBottles() >= minimum,
                 OFFER,
                 "%s keeps %s of an offer with a minimum of %d.",
@@ -822,7 +826,7 @@ final class MerchantInvariantChecker {
             require(
                     notes.kept.count(wine) == 0
                             || order.status().isDispatched()
-                            || order.isInDoubt(),
+                            || order.holds().inDoubt(),
                     OFFER,
                     "%s still has %s.",
                     notes,
@@ -835,7 +839,7 @@ final class MerchantInvariantChecker {
     private void checkWins() {
         Map<Customer, Bottles> wins = new EnumMap<>(Customer.class);
         for (var notes : shop.notes()) {
-            if (order(notes).origin() == OrderOrigin.BALLOT) {
+            if (order(notes).terms().origin() == OrderOrigin.BALLOT) {
                 var won = wins.merge(notes.customer, notes.ordered, Bottles::plus);
                 var requested = shop.requestedInBallot.getOrDefault(notes.customer, Bottles.NONE);
                 var winsMax = shop.sales.get(SaleKind.BALLOT).current().plan().ballot().winsMax();
@@ -993,7 +997,7 @@ final class MerchantInvariantChecker {
         var paid =
                 shop.boxOf(notes).stream()
                         .filter(it -> it.bought != null)
-                        .sorted(Comparator.comparing(it -> order(it).handover().isAddedToBox()))
+                        .sorted(Comparator.comparing(it -> order(it).dispatch().isAddedToBox()))
                         .toList();
         return new BoxOfGoods(
                 paid.isEmpty() ? Place.of(order(notes)) : paid.getFirst().paidFor,

@@ -241,7 +241,7 @@ final class MoneyActions {
                         + context.oneOf(List.of(0, 0, 0, -1, 3_000));
         var late = amount > 0 ? anEntry(context, MoneyEntry.Kind.RECEIVED, amount) : null;
         var by = new Order.Staff(StaffActions.STAFF_ID, STAFF);
-        boolean isNew = context.order().offline().reinstatedAs() == null;
+        boolean isNew = context.order().corrections().reinstatedAs() == null;
         var outcome =
                 context.change(it ->
                         it.reinstatement().place(late, by, TIME_TO_PAY, shop.stock.unclaimed()));

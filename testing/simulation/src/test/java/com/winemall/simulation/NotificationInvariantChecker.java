@@ -108,7 +108,7 @@ final class NotificationInvariantChecker {
                 // Its payment only waits for that of another order in its box.
                 return;
             }
-            var unknown = Duration.between(request.deadline, order.paymentDueAt());
+            var unknown = Duration.between(request.deadline, order.deadline().paymentDueAt());
             require(
                     offline == null ? !QuietHours.isLong(unknown) : unknown.isZero(),
                     REQUESTED,
@@ -116,7 +116,7 @@ final class NotificationInvariantChecker {
                     notes.customer,
                     notes,
                     request.deadline,
-                    order.paymentDueAt());
+                    order.deadline().paymentDueAt());
         } else {
             return;
         }

@@ -81,7 +81,7 @@ final class ProviderVisits {
     /// Returns the latest time at which the customer may pay. An order to be paid at pick-up or by
     /// transfer gets no grace period.
     Instant deadlineOf(Order order) {
-        var due = order.paymentDueAt();
+        var due = order.deadline().paymentDueAt();
         boolean getsGrace = hasLeft(order.id()) && order.offlinePayment() == null;
         var end =
                 graceEnds.getOrDefault(order.id(), getsGrace ? due.plus(GracePeriod.LENGTH) : due);
@@ -89,16 +89,17 @@ final class ProviderVisits {
     }
 
     void check(Order order) {
-        var end = order.grace().endsAt();
+        var end = order.deadline().graceEndsAt();
         if (end != null) {
             var first =
                     graceEnds.computeIfAbsent(
-                            order.id(), _ -> order.paymentDueAt().plus(GracePeriod.LENGTH));
+                            order.id(),
+                            _ -> order.deadline().paymentDueAt().plus(GracePeriod.LENGTH));
             require(!end.isAfter(first), order.id(), "got a longer or second grace period");
         }
         if (hasLeft(order.id())
                 && order.status() == OrderStatus.TIMEOUT
-                && order.statusBefore() != OrderStatus.TIMEOUT) {
+                && order.stateBefore().progress().status() != OrderStatus.TIMEOUT) {
             checkExpiry(order);
         }
     }

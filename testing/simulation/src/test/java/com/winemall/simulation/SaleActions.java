@@ -30,12 +30,14 @@ final class SaleActions {
                     new Action(
                             "cancel one wine",
                             2,
-                            order -> order.saleId() != null && !order.status().isEnded(),
+                            order -> order.terms().saleId() != null && !order.status().isEnded(),
                             SaleActions::cancelWine),
                     CustomerActions.withAccount(
                             "pay for a win",
                             20,
-                            order -> order.origin() == OrderOrigin.BALLOT && order.awaitsPayment(),
+                            order ->
+                                    order.terms().origin() == OrderOrigin.BALLOT
+                                            && order.awaitsPayment(),
                             SaleActions::payWin),
                     inSale("enter the release", 4, SaleKind.RELEASE, SaleActions::enter),
                     inSale("take a share", 4, SaleKind.ALLOCATION, SaleActions::takeShare),
@@ -221,7 +223,7 @@ final class SaleActions {
     }
 
     private static void payWin(ActionContext context) {
-        if (context.order().origin() == OrderOrigin.BALLOT) {
+        if (context.order().terms().origin() == OrderOrigin.BALLOT) {
             CustomerActions.pay(context);
         }
     }

@@ -245,7 +245,9 @@ final class SaleWorld {
     private Set<String> occurred() {
         Set<String> occurred = new HashSet<>();
         for (var item : sale.items()) {
-            item.orders().forEach(order -> occurred.add(order.origin() + " " + item.state(order)));
+            item.orders()
+                    .forEach(order ->
+                            occurred.add(order.terms().origin() + " " + item.state(order)));
             if (item.current().cancellation() != null
                     && item.orders().stream().anyMatch(it -> !it.status().isEnded())) {
                 occurred.add("kept without a wine that was cancelled");
@@ -542,7 +544,7 @@ final class SaleWorld {
     }
 
     private Following cancelOneUnit(SimulatedItem item) {
-        var large = item.orders().stream().filter(it -> it.units() > 1).toList();
+        var large = item.orders().stream().filter(it -> it.bill().units() > 1).toList();
         var cancellation = new Order.Cancellation(CancelReason.CUSTOMER_REQUEST, null);
         return large.isEmpty()
                 ? Following.nothing()
@@ -559,7 +561,7 @@ final class SaleWorld {
         // A sale can place an order before it learns that the POS has sold its units.
         require(
                 order.lines().stream().anyMatch(it -> everAtPos(it.productId()) > 0)
-                        || order.saleId() == null
+                        || order.terms().saleId() == null
                         || order.status() != OrderStatus.STOCK_OUT,
                 order.id() + " did not get the units that it was promised");
         require(
@@ -567,7 +569,7 @@ final class SaleWorld {
                 order.id() + " has lost a wine that was not cancelled");
         if (staff != null
                 && order.status() == OrderStatus.NOTPAYED
-                && order.saleId() != null
+                && order.terms().saleId() != null
                 && random.nextBoolean()) {
             network.after(
                     network.some(15_000),
@@ -580,11 +582,12 @@ final class SaleWorld {
     }
 
     private boolean isCancelledWithOtherWines(Order order) {
-        return order.cancellation() != null
-                && CORKED.equals(order.cancellation().message())
-                && order.remainingLines().stream()
-                        .anyMatch(
-                                it -> sale.item(order.itemOf(it)).current().cancellation() == null);
+        return order.progress().cancellation() != null
+                && CORKED.equals(order.progress().cancellation().message())
+                && order.bill().remainingLines().stream()
+                        .anyMatch(it ->
+                                sale.item(order.placement().itemOf(it)).current().cancellation()
+                                        == null);
     }
 
     private void afterTransaction() {

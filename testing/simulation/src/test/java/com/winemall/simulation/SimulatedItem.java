@@ -143,7 +143,7 @@ final class SimulatedItem implements SaleRecordRepository {
                 .filter(it ->
                         switch (it.status()) {
                             case NOTPAYED, PREPARING, READY -> true;
-                            case PENDING -> it.cancellation() == null;
+                            case PENDING -> it.progress().cancellation() == null;
                             default -> false;
                         })
                 .limit(max)
@@ -217,9 +217,9 @@ final class SimulatedItem implements SaleRecordRepository {
                         : order.billing().basis().lineOf(wine());
         return new WonOrder(
                 order.status(),
-                order.reason(),
-                order.placedAt(),
-                order.updatedAt(),
+                order.progress().reason(),
+                order.placement().at(),
+                order.progress().updatedAt(),
                 lineOf(order).quantity(),
                 lineOf(order).writtenOff(),
                 basis == null ? 0 : basis.removedByShop(),
@@ -227,7 +227,7 @@ final class SimulatedItem implements SaleRecordRepository {
                 state(order) == AllocationOrder.State.ENDED ? 0 : unitsOf(order),
                 orders.isStaffInvolved(id) || ballot.changedByStaff.contains(order.customerId()),
                 null,
-                order.paymentDueAt());
+                order.deadline().paymentDueAt());
     }
 
     /// Returns the units that the sale counts for an order.
@@ -245,12 +245,14 @@ final class SimulatedItem implements SaleRecordRepository {
 
     AllocationOrder.State state(Order order) {
         return AllocationOrder.State.of(
-                order.status(), order.dueAt() != null, lineOf(order).writtenOff() > 0);
+                order.status(), order.progress().dueAt() != null, lineOf(order).writtenOff() > 0);
     }
 
     List<Order> orders() {
         return orders.all().stream()
-                .filter(it -> it.lines().stream().anyMatch(line -> id().equals(it.itemOf(line))))
+                .filter(it ->
+                        it.lines().stream()
+                                .anyMatch(line -> id().equals(it.placement().itemOf(line))))
                 .toList();
     }
 
@@ -274,7 +276,7 @@ final class SimulatedItem implements SaleRecordRepository {
         return orders().stream()
                 .filter(it ->
                         it.customerId().equals(customer)
-                                && it.origin() == origin
+                                && it.terms().origin() == origin
                                 && !it.status().isEnded())
                 .mapToInt(it -> lineOf(it).quantity())
                 .sum();

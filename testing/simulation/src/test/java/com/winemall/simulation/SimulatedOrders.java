@@ -14,10 +14,8 @@ import com.winemall.order.orders.core.billing.AdjustmentId;
 import com.winemall.order.orders.core.billing.DestinationChange;
 import com.winemall.order.orders.core.fulfilment.ClosedDays;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.core.order.OrderBuilder;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.order.OrderTimes;
-import com.winemall.order.orders.core.order.Placement;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentExtension;
 import com.winemall.order.orders.core.payments.PaymentSteps;
@@ -48,7 +46,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -59,8 +56,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.springframework.test.util.ReflectionTestUtils;
-import org.springframework.util.ReflectionUtils;
 
 /// The tables, polling jobs and leases of order-service, around the real [OrderBatch],
 /// [PaymentSteps] and [RefundSteps].
@@ -301,7 +296,9 @@ final class SimulatedOrders implements SimulatedService {
         for (var order : orders.values()) {
             boolean isDeadline =
                     order.status() == OrderStatus.NOTPAYED || order.status() == OrderStatus.READY;
-            if (isDue(order.dueAt(), isDeadline ? now : now.minus(network.watermarkLag()))) {
+            if (isDue(
+                    order.progress().dueAt(),
+                    isDeadline ? now : now.minus(network.watermarkLag()))) {
                 due.add(order);
             }
         }
@@ -316,9 +313,9 @@ final class SimulatedOrders implements SimulatedService {
         var running =
                 orders.values().stream()
                         .filter(it ->
-                                it.dueAt() != null
-                                        && it.deadlineCountsFrom() != null
-                                        && it.deadlineCountsFrom().isBefore(until))
+                                it.progress().dueAt() != null
+                                        && it.deadline().deadlineCountsFrom() != null
+                                        && it.deadline().deadlineCountsFrom().isBefore(until))
                         .toList();
         return running.isEmpty()
                 ? Following.nothing()
@@ -394,7 +391,7 @@ final class SimulatedOrders implements SimulatedService {
 
     private void call(Refund refund) {
         var payment = payments.get(refund.orderId());
-        boolean isInDoubt = orders.get(refund.orderId()).isInDoubt();
+        boolean isInDoubt = orders.get(refund.orderId()).holds().inDoubt();
         BlockingCalls.run(
                 provider,
                 calls -> {
@@ -432,8 +429,9 @@ final class SimulatedOrders implements SimulatedService {
                         first ->
                                 orders.values().stream()
                                         .filter(it ->
-                                                it.replaces() != null
-                                                        && first.contains(it.replaces()))
+                                                it.placement().replaces() != null
+                                                        && first.contains(
+                                                                it.placement().replaces()))
                                         .toList(),
                         ids -> ids.stream().map(orders::get).toList(),
                         this::closedDays,
@@ -491,15 +489,21 @@ final class SimulatedOrders implements SimulatedService {
 
     private void store(Order order) {
         orders.put(order.id(), order);
-        if (order.status() != order.statusBefore()) {
-            network.log("order", order.id(), order.statusBefore(), "→", order.status());
+        if (order.status() != order.stateBefore().progress().status()) {
+            network.log(
+                    "order",
+                    order.id(),
+                    order.stateBefore().progress().status(),
+                    "→",
+                    order.status());
             observer.accept(order);
         }
     }
 
     /// Whether no polling job has anything left to do.
     boolean isSettled() {
-        return orders.values().stream().allMatch(it -> it.dueAt() == null && !it.awaitsPayment())
+        return orders.values().stream()
+                        .allMatch(it -> it.progress().dueAt() == null && !it.awaitsPayment())
                 && payments.values().stream().allMatch(it -> it.dueAt() == null)
                 && adjustments.values().stream().allMatch(it -> it.dueAt() == null)
                 && refunds.values().stream().allMatch(it -> it.state().isPaid());
@@ -601,19 +605,6 @@ final class SimulatedOrders implements SimulatedService {
 
     /// Returns the order as it would be read after it was stored, without the marks of its changes.
     private static Order reread(Order order) {
-        var copy =
-                new OrderBuilder(
-                                order.checkout(),
-                                order.bill(),
-                                order.status(),
-                                order.version(),
-                                order.updatedAt())
-                        .build((Placement) field(order, "placement"));
-        ReflectionUtils.shallowCopyFieldState(field(order, "state"), field(copy, "state"));
-        return copy;
-    }
-
-    private static Object field(Order order, String name) {
-        return Objects.requireNonNull(ReflectionTestUtils.getField(order, name));
+        return new Order(order.state());
     }
 }

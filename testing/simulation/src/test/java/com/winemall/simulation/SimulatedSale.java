@@ -68,8 +68,8 @@ final class SimulatedSale implements SimulatedService {
         this.observer = observer;
         this.pool = new SimulatedPool(orders, this);
         if (current().isBallot()) {
-            orders.triggers(
-                    order -> ballot.hasOrderChanges |= current().id().equals(order.saleId()));
+            orders.triggers(order ->
+                    ballot.hasOrderChanges |= current().id().equals(order.terms().saleId()));
         }
     }
 
@@ -212,7 +212,8 @@ final class SimulatedSale implements SimulatedService {
                 orders.times(),
                 pool,
                 requestedOrders ->
-                        requestedOrders.stream().collect(Collectors.toMap(Order::id, Order::units)),
+                        requestedOrders.stream()
+                                .collect(Collectors.toMap(Order::id, it -> it.bill().units())),
                 _ -> 1,
                 orders.closedDays(),
                 orders.unattendedPaymentWindow());
@@ -258,7 +259,9 @@ final class SimulatedSale implements SimulatedService {
     }
 
     List<Order> orders() {
-        return orders.all().stream().filter(it -> current().id().equals(it.saleId())).toList();
+        return orders.all().stream()
+                .filter(it -> current().id().equals(it.terms().saleId()))
+                .toList();
     }
 
     List<SaleNotice> notices() {

@@ -293,7 +293,7 @@ final class SimulatedShop {
     }
 
     Optional<SimulatedSale> saleOf(Order order) {
-        return sales.values().stream().filter(it -> it.has(order.saleId())).findAny();
+        return sales.values().stream().filter(it -> it.has(order.terms().saleId())).findAny();
     }
 
     /// Returns those of the bottles that an order keeps whose wine the merchant has cancelled.
@@ -470,11 +470,12 @@ final class SimulatedShop {
 
     /// Returns whether the order's bottles have left the stock, and are still in the store.
     static boolean hasCommittedStock(Order order) {
-        return order.status().isInShop() || (order.offline().isReopened() && order.awaitsPayment());
+        return order.status().isInShop()
+                || (order.corrections().isReopened() && order.awaitsPayment());
     }
 
     static boolean hasHeldStock(Order order) {
-        return order.awaitsPayment() && !order.offline().isReopened();
+        return order.awaitsPayment() && !order.corrections().isReopened();
     }
 
     /// Passes product-service's replies on to the order or the sale that sent the command.

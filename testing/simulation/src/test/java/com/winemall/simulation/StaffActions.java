@@ -84,7 +84,7 @@ final class StaffActions {
                     new Action(
                             "hand over",
                             4,
-                            order -> order.handover().code() != null,
+                            order -> order.dispatch().code() != null,
                             StaffActions::handOver),
                     new Action(
                             "hold for review",
@@ -101,10 +101,13 @@ final class StaffActions {
                     new Action(
                             "acknowledge a finding",
                             4,
-                            Order::isInDoubt,
+                            it -> it.holds().inDoubt(),
                             StaffActions::acknowledge),
                     new Action(
-                            "end an order in doubt", 3, Order::isInDoubt, StaffActions::endInDoubt),
+                            "end an order in doubt",
+                            3,
+                            it -> it.holds().inDoubt(),
+                            StaffActions::endInDoubt),
                     new Action(
                             "cancel bottles for the shop",
                             3,
@@ -187,7 +190,7 @@ final class StaffActions {
                 .filter(it ->
                         it.id.equals(context.notes().id)
                                 || context.order()
-                                        .handover()
+                                        .dispatch()
                                         .travelsWith(context.shop().orders.get(it.id)))
                 .toList();
     }
@@ -338,9 +341,9 @@ final class StaffActions {
     }
 
     private static void holdForReview(ActionContext context) {
-        boolean wasHeld = context.order().isHeldForReview();
+        boolean wasHeld = context.order().holds().heldForReview();
         context.change(it -> it.holds().holdForReview());
-        if (context.order().isHeldForReview() != wasHeld) {
+        if (context.order().holds().heldForReview() != wasHeld) {
             context.log("The office holds %s for a review.", context.notes());
         }
     }
@@ -369,7 +372,7 @@ final class StaffActions {
     }
 
     private static void putInDoubt(ActionContext context) {
-        if (!context.order().isInDoubt()) {
+        if (!context.order().holds().inDoubt()) {
             context.notes().refundedWhenNamed =
                     context.shop().provider.accountOf(context.notes().id).refunded;
             setInDoubt(context, true);
@@ -378,7 +381,7 @@ final class StaffActions {
     }
 
     private static void acknowledge(ActionContext context) {
-        if (context.order().isInDoubt()) {
+        if (context.order().holds().inDoubt()) {
             context.notes().refundedWhenNamed = null;
             setInDoubt(context, false);
             context.log("The office acknowledges the finding about %s.", context.notes());
@@ -396,7 +399,7 @@ final class StaffActions {
 
     private static void endInDoubt(ActionContext context) {
         var notes = context.notes();
-        if (context.order().isInDoubt() && context.order().status().isInShop()) {
+        if (context.order().holds().inDoubt() && context.order().status().isInShop()) {
             long costBefore = context.invariants().costOfBox(notes);
             context.change(it -> it.repairs().end(null, "An apology"));
             context.log("The office ends %s to repair its finding.", notes);

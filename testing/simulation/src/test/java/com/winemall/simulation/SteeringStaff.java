@@ -307,7 +307,8 @@ record SteeringStaff(
     ///
     /// @param call the action, which receives the order and one of its units
     private Following change(Order before, BiConsumer<LockedOrder, List<OrderLine>> call) {
-        var lines = before.status().isEnded() ? List.<LineItem>of() : before.remainingLines();
+        var lines =
+                before.status().isEnded() ? List.<LineItem>of() : before.bill().remainingLines();
         return withAny(
                 lines,
                 chosen -> {
@@ -325,12 +326,14 @@ record SteeringStaff(
                     }
                     boolean isCancelled =
                             after.status().isEnded()
-                                    || (before.cancellation() == null
-                                            && after.cancellation() != null);
+                                    || (before.progress().cancellation() == null
+                                            && after.progress().cancellation() != null);
                     lines.stream()
                             .filter(it ->
                                     isCancelled
-                                            || sale.item(before.itemOf(it)).lineOf(after).quantity()
+                                            || sale.item(before.placement().itemOf(it))
+                                                            .lineOf(after)
+                                                            .quantity()
                                                     < it.quantity())
                             .forEach(it -> invariants.staffHaveTakenFrom(before, it));
                     return following;

@@ -214,12 +214,12 @@ final class World {
     private String ending(Order order) {
         var account = provider.accountOf(order.id());
         boolean isKept = !order.status().isEnded();
-        return (isKept ? order.status() : order.reason())
+        return (isKept ? order.status() : order.progress().reason())
                 + (isKept && stock.holdOf(order.id()).isBackorder() ? " after a backorder" : "")
                 + (isKept && lostItsCoupon(order) ? " at the full price" : "")
                 + (isKept && orders.paymentOf(order.id()).amount() == 0 ? " for nothing" : "")
                 + (cash.containsKey(order.id()) ? " with cash" : "")
-                + (order.saleId() == null ? "" : " of a sale")
+                + (order.terms().saleId() == null ? "" : " of a sale")
                 + (account.wasVoided ? ", voided" : "")
                 + (account.refunded > 0 ? ", refunded" : "");
     }
@@ -360,10 +360,14 @@ final class World {
 
     private void statusChanged(Order order) {
         var id = order.id();
-        require(!order.statusBefore().isEnded(), id, "had ended and is " + order.status());
+        require(
+                !order.stateBefore().progress().status().isEnded(),
+                id,
+                "had ended and is " + order.status());
         if (order.status() == OrderStatus.NOTPAYED) {
             canBePaid(order);
-        } else if (order.statusBefore() == OrderStatus.NOTPAYED && order.awaitsPayment()) {
+        } else if (order.stateBefore().progress().status() == OrderStatus.NOTPAYED
+                && order.awaitsPayment()) {
             require(
                     (orders.paymentOf(id).isStatusCheckOnly() && visits.hasLeft(id))
                             || orders.now().isBefore(visits.deadlineOf(order)),
@@ -376,7 +380,7 @@ final class World {
 
     private void orderChanged(Order order) {
         visits.check(order);
-        if (order.grace().isCustomerAtProvider() && visits.leaves(order)) {
+        if (order.deadline().isCustomerAtProvider() && visits.leaves(order)) {
             plan(network.now().plus(network.some(300_000)), () -> approves(order.id()));
         }
     }
@@ -411,10 +415,10 @@ final class World {
     /// some never.
     private void canBePaid(Order order) {
         var id = order.id();
-        if (order.grace().isCustomerAtProvider() || visits.hasLeft(id)) {
+        if (order.deadline().isCustomerAtProvider() || visits.hasLeft(id)) {
             return;
         }
-        if (order.statusBefore().awaitsSagaOutcome() && random.nextInt(6) == 0) {
+        if (order.stateBefore().progress().status().awaitsSagaOutcome() && random.nextInt(6) == 0) {
             perhaps(100, 65, () -> leavesForProvider(id));
             // Attempts to renew the grace period.
             perhaps(50, 240, id, it -> it.payment().providerPopupOpened());
@@ -434,7 +438,8 @@ final class World {
         var when =
                 kind < 65
                         ? network.now().plus(network.some(40_000))
-                        : orders.moment(order.paymentDueAt()).plusMillis(random.nextInt(41) - 20);
+                        : orders.moment(order.deadline().paymentDueAt())
+                                .plusMillis(random.nextInt(41) - 20);
         plan(when, () -> network.act(() -> orders.pay(id, aCard())));
         if (random.nextInt(4) == 0) {
             plan(when.plus(network.some(30)), () -> network.act(() -> orders.pay(id, aCard())));
@@ -560,7 +565,7 @@ final class World {
                 checkEndedOrder(order, sagas.get(id));
             } else {
                 checkKeptOrder(order, sagas.get(id));
-                gone += order.units();
+                gone += order.bill().units();
             }
             gone += order.lines().getFirst().writtenOff();
             require(
@@ -594,7 +599,7 @@ final class World {
                 id,
                 "is paid and its stock is " + stock.stateOf(id));
         require(
-                Objects.equals(stock.holdOf(id).saleId(), order.saleId()),
+                Objects.equals(stock.holdOf(id).saleId(), order.terms().saleId()),
                 id,
                 "was not given the units meant for it");
         require(coupons.isUsedBy(id) == hasCoupon, id, "is paid and its coupon is not used");
@@ -607,7 +612,7 @@ final class World {
         require(
                 isFairPrice(order, paid, hasCoupon),
                 id,
-                "costs " + paid + " for " + order.units() + " of " + orderedUnits.get(id));
+                "costs " + paid + " for " + order.bill().units() + " of " + orderedUnits.get(id));
         require(
                 outcomes.timesPaid(id) == 1,
                 id,
@@ -625,10 +630,10 @@ final class World {
         boolean isSentFree =
                 order.fulfilment() == null
                         || PRICE * units >= DELIVERY_FREE_FROM
-                        || order.units() == 0;
+                        || order.bill().units() == 0;
         long forWine = paid - (isSentFree ? order.bill().deliveryCost() : DELIVERY_COST);
         long forAll = Math.max(PRICE * units - (hasCoupon ? couponValue : 0), 0);
-        return Math.abs(forWine * units - forAll * order.units()) <= units * units;
+        return Math.abs(forWine * units - forAll * order.bill().units()) <= units * units;
     }
 
     private void checkEndedOrder(Order order, Saga saga) {
@@ -651,7 +656,7 @@ final class World {
                 id,
                 "keeps money it has no right to: " + account);
         require(
-                order.reason() != CancelReason.AMOUNT_MISMATCH || account.refunded > 0,
+                order.progress().reason() != CancelReason.AMOUNT_MISMATCH || account.refunded > 0,
                 id,
                 "ended for a payment that was never made");
         require(cash.getOrDefault(id, 0L) == 0, id, "ended and keeps cash: " + cash.get(id));
@@ -667,12 +672,12 @@ final class World {
                                         CancelReason.CUSTOMER_REQUEST,
                                         CancelReason.PAYMENT_TIMEOUT,
                                         CancelReason.AMOUNT_MISMATCH)
-                                .contains(order.reason());
+                                .contains(order.progress().reason());
         require(
-                crossedThePos || outcomes.reasonsOf(id).equals(Set.of(order.reason())),
+                crossedThePos || outcomes.reasonsOf(id).equals(Set.of(order.progress().reason())),
                 id,
                 "ended because of "
-                        + order.reason()
+                        + order.progress().reason()
                         + " and was notified of "
                         + outcomes.reasonsOf(id));
     }

@@ -111,10 +111,10 @@ class BalanceFactProvider implements ComputedFacts {
             // The books have nothing for a corrected order until its money arrives.
             fact.put(
                     "owed",
-                    order.offline().isCorrected()
+                    order.corrections().isCorrected()
                             ? 0
                             : Objects.requireNonNull(owed.get(paid.orderId())).amount());
-            fact.put("since", order.updatedAt());
+            fact.put("since", order.progress().updatedAt());
             facts.add(fact);
         }
         return facts;

@@ -15,7 +15,6 @@ import com.winemall.order.backoffice.customer.Participation.Attempt;
 import com.winemall.order.backoffice.customer.Participation.OfferedShare;
 import com.winemall.order.backoffice.customer.Participation.Result;
 import com.winemall.order.orders.OrderRepository;
-import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.web.OrderView;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -220,7 +219,7 @@ class ParticipationRepository {
                         .stream()
                         .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
         return orders.findAll(sales.keySet()).stream()
-                .sorted(Comparator.comparing(Order::placedAt))
+                .sorted(Comparator.comparing(it -> it.placement().at()))
                 .collect(
                         groupingBy(
                                 order -> Objects.requireNonNull(sales.get(order.id())),

@@ -65,14 +65,14 @@ record OrderFile(
         var offline = order.offlinePayment();
         file.row(
                 order.id(),
-                order.placedAt(),
+                order.placement().at(),
                 order.status(),
-                order.reason(),
+                order.progress().reason(),
                 order.customerId(),
-                order.remainingLines().stream()
+                order.bill().remainingLines().stream()
                         .map(line -> line.quantity() + " × " + titleOf(line).en())
                         .collect(Collectors.joining("; ")),
-                order.bottles().count(),
+                order.bill().bottles().count(),
                 order.bill().subtotal(),
                 order.bill().discount(),
                 order.total(),
@@ -86,7 +86,7 @@ record OrderFile(
                 address == null ? null : address.country(),
                 shipment == null ? null : shipment.carrier(),
                 shipment == null ? null : shipment.trackingNumber(),
-                order.updatedAt(),
+                order.progress().updatedAt(),
                 order.bill().deliveryCost(),
                 order.hold(),
                 fulfilment == null ? null : fulfilment.note(),

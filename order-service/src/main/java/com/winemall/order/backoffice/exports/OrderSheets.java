@@ -150,12 +150,12 @@ record OrderSheets(OrderFile selection, OrderRepository orders, StaffWorkbook fi
         long vat = new IncludedVat(vatPercent(order)).add(order.total());
         file.row(
                 order.id().number(),
-                order.placedAt(),
+                order.placement().at(),
                 status(order),
                 file.buyer(order.customerId()),
                 file.names().email(order.customerId()),
                 wines(order),
-                order.bottles().count(),
+                order.bill().bottles().count(),
                 fulfilment == null ? null : texts.of(fulfilment.type()),
                 fulfilment == null ? null : store(fulfilment),
                 address == null ? null : address.recipient(),
@@ -170,7 +170,7 @@ record OrderSheets(OrderFile selection, OrderRepository orders, StaffWorkbook fi
                 order.handover().boxId() == null ? null : order.handover().boxId().number(),
                 order.handover().packedAt(),
                 order.hold() == null ? null : texts.of(order.hold()),
-                order.reason() == null ? null : texts.of(order.reason()),
+                order.progress().reason() == null ? null : texts.of(order.progress().reason()),
                 file.money(order.bill().subtotal()),
                 file.money(order.bill().discount()),
                 order.checkout().promoCode(),
@@ -217,7 +217,7 @@ record OrderSheets(OrderFile selection, OrderRepository orders, StaffWorkbook fi
 
     private void lines(Order order) throws IOException {
         var vat = new IncludedVat(vatPercent(order));
-        for (var line : order.remainingLines()) {
+        for (var line : order.bill().remainingLines()) {
             line(order, line, line.price(), vat.add(line.price()));
         }
         long delivery = order.bill().deliveryCost();
@@ -231,7 +231,7 @@ record OrderSheets(OrderFile selection, OrderRepository orders, StaffWorkbook fi
             throws IOException {
         file.row(
                 order.id().number(),
-                order.placedAt(),
+                order.placement().at(),
                 status(order),
                 file.buyer(order.customerId()),
                 line == null ? null : file.names().sku(line.productId()),

@@ -1,7 +1,12 @@
 package com.winemall.order.backoffice.today;
 
+import com.winemall.order.orders.core.order.Holds;
+import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -10,6 +15,9 @@ import org.springframework.stereotype.Repository;
 @Repository
 class WorkloadRepository {
 
+    private static final RecordMapper<Group> GROUP =
+            RecordMapper.of(Group.class).flatten(Holds.class);
+
     private final JdbcClient jdbc;
 
     WorkloadRepository(JdbcClient jdbc) {
@@ -17,29 +25,65 @@ class WorkloadRepository {
     }
 
     PaidOrders inShop() {
-        return jdbc.sql(
-                        """
-                        select count(*) filter (where is_to_pack) as to_pack,
-                               min(captured_at) filter (where is_to_pack) as oldest_paid_at,
-                               count(*) filter (where not is_held and in_shop.status = 'PREPARING'
-                                                  and not is_to_pack) as packed,
-                               count(*) filter (where not is_held and in_shop.status = 'READY')
-                                   as ready,
-                               count(*) filter (where is_held) as on_hold
-                        from (select id as order_id, status, is_held,
-                                     not is_held and status = 'PREPARING' and packed_at is null as is_to_pack
-                              from customer_order
-                              cross join lateral (
-                                  select payment_hold is not null or held_for_review or held_for_blocked_mailbox
-                                             or in_doubt or is_short or held_for_withdrawal
-                                             or money_balance < 0 as is_held) as holds
-                              where status in ('PREPARING', 'READY')) as in_shop
-                        -- The limit forces a lookup per order. A hash join would read all payments.
-                        left join lateral (select captured_at from payment
-                                           where order_id = in_shop.order_id limit 1) as paid on true
-                        """)
-                .query(RecordMapper.of(PaidOrders.class))
-                .single();
+        var groups =
+                jdbc.sql(
+                                """
+                                select %1$s, status, packed_at is not null as is_packed,
+                                       money_balance < 0 as is_money_missing,
+                                       count(*) as orders, min(captured_at) as oldest_paid_at
+                                from customer_order
+                                -- The limit forces a lookup per order. A hash join would read all payments.
+                                left join lateral (select captured_at from payment
+                                                   where order_id = customer_order.id limit 1) as paid on true
+                                where status in ('PREPARING', 'READY')
+                                group by %1$s, status, is_packed, is_money_missing
+                                """
+                                        .formatted(RecordMapper.of(Holds.class).names()))
+                        .query(GROUP)
+                        .list();
+        var oldestToPack =
+                groups.stream()
+                        .filter(it -> it.stage() == Stage.TO_PACK)
+                        .map(Group::oldestPaidAt)
+                        .filter(Objects::nonNull)
+                        .min(Comparator.naturalOrder());
+        return new PaidOrders(
+                count(groups, Stage.TO_PACK),
+                oldestToPack.orElse(null),
+                count(groups, Stage.PACKED),
+                count(groups, Stage.READY),
+                count(groups, Stage.ON_HOLD));
+    }
+
+    private static long count(List<Group> groups, Stage stage) {
+        return groups.stream().filter(it -> it.stage() == stage).mapToLong(Group::orders).sum();
+    }
+
+    private enum Stage {
+        TO_PACK,
+        PACKED,
+        READY,
+        ON_HOLD
+    }
+
+    /// Orders that are alike, so that [Holds] decides for all of them.
+    private record Group(
+            Holds holds,
+            OrderStatus status,
+            boolean isPacked,
+            boolean isMoneyMissing,
+            long orders,
+            @Nullable Instant oldestPaidAt) {
+
+        Stage stage() {
+            if (holds.first(status, isMoneyMissing) != null) {
+                return Stage.ON_HOLD;
+            }
+            if (status == OrderStatus.READY) {
+                return Stage.READY;
+            }
+            return isPacked ? Stage.PACKED : Stage.TO_PACK;
+        }
     }
 
     /// Counts of paid orders awaiting fulfilment. Each order counts once.

@@ -55,7 +55,7 @@ class GuestOrderService {
                 guestOrders.offeredTo(
                         account, users.confirmedEmailOf(account).guests(), OFFERED_MAX);
         return orders.findAll(offered).stream()
-                .sorted(Comparator.comparing(Order::placedAt).reversed())
+                .sorted(Comparator.comparing((Order it) -> it.placement().at()).reversed())
                 .toList();
     }
 

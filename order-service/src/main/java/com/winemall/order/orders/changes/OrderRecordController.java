@@ -58,7 +58,10 @@ class OrderRecordController {
             }
         }
         written.sort(Comparator.comparing(RecordedNote::at).reversed());
-        var cancellation = order.reason() == CancelReason.OPERATOR ? order.cancellation() : null;
+        var cancellation =
+                order.progress().reason() == CancelReason.OPERATOR
+                        ? order.progress().cancellation()
+                        : null;
         return new OrderRecord(written, cancellation == null ? null : cancellation.note());
     }
 

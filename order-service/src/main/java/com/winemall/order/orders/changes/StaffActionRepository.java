@@ -70,15 +70,17 @@ class StaffActionRepository implements OrderBatchListener {
         Map<UUID, Instant> times = new HashMap<>();
         batch.affectedOrders().forEach(it -> times.put(it.value(), now));
         batch.changedOrders().stream()
-                .filter(it -> it.status() != it.statusBefore() && it.status().isEnded())
-                .forEach(it -> times.put(it.id().value(), it.placedAt()));
+                .filter(it ->
+                        it.status() != it.stateBefore().progress().status()
+                                && it.status().isEnded())
+                .forEach(it -> times.put(it.id().value(), it.placement().at()));
         return times;
     }
 
     private static Map<OrderId, Subject> subjectsOf(OrderBatch batch) {
         Map<OrderId, Subject> subjects = new HashMap<>();
         batch.changedOrders().stream()
-                .filter(it -> it.status() != it.statusBefore())
+                .filter(it -> it.status() != it.stateBefore().progress().status())
                 .forEach(it -> subjects.put(it.id(), Subject.STATUS));
         batch.changedRefunds().forEach(it -> subjects.putIfAbsent(it.orderId(), Subject.REFUND));
         batch.changedWithdrawals()

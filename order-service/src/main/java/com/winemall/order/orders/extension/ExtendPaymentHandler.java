@@ -64,7 +64,7 @@ class ExtendPaymentHandler {
         var id = before.id();
         watchers.await(before, _ -> true, timeouts.payment());
         var order = orders.find(id).orElseThrow();
-        if (!Objects.equals(order.paymentDueAt(), before.paymentDueAt())) {
+        if (!Objects.equals(order.deadline().paymentDueAt(), before.deadline().paymentDueAt())) {
             return new Outcome.Extended(order);
         }
         if (order.status() != OrderStatus.NOTPAYED) {

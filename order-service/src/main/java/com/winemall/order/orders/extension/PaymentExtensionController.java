@@ -111,12 +111,13 @@ class PaymentExtensionController {
                     throw rejected(
                             OrderProblem.OTHERS_WAITING,
                             "Other customers are waiting for this wine. Pay by "
-                                    + order.paymentDueAt(),
+                                    + order.deadline().paymentDueAt(),
                             order);
             case Outcome.LimitReached(var order) ->
                     throw rejected(
                             OrderProblem.EXTENSION_LIMIT_REACHED,
-                            "The deadline was extended ten times. Pay by " + order.paymentDueAt(),
+                            "The deadline was extended ten times. Pay by "
+                                    + order.deadline().paymentDueAt(),
                             order);
             case Outcome.WrongStatus(var order) ->
                     throw rejected(

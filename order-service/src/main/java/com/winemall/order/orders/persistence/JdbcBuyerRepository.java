@@ -7,7 +7,9 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.BuyerRepository;
+import com.winemall.order.orders.core.order.Holds;
 import com.winemall.order.orders.core.provider.PaymentMode;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -16,16 +18,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 @Repository
 class JdbcBuyerRepository implements BuyerRepository {
 
-    /// `offset 0` keeps PostgreSQL from scanning all payments for a hash join.
+    /// `offset 0` keeps PostgreSQL from scanning all payments for a hash join. The arguments are a
+    /// condition, and further columns to group by.
     private static final String SPENDING =
             """
-            select customer_id, payment.test, sum(kept) as spent, count(*) as orders,
+            select customer_id, payment.test%2$s, sum(kept) as spent, count(*) as orders,
                    max(placed_at) as last_order_at
             from customer_order
             cross join lateral (select test, amount, refunded, method, captured_at from payment
@@ -34,12 +38,15 @@ class JdbcBuyerRepository implements BuyerRepository {
                        where status = 'LOST' group by order_id) as lost on lost.order_id = customer_order.id
             cross join lateral greatest(
                 0, payment.amount - payment.refunded - coalesce(lost.amount, 0)) as kept
-            where %s and kept > 0
+            where %1$s and kept > 0
               and customer_order.status in ('PREPARING', 'SHIPPING', 'DELIVERED', 'READY', 'COLLECTED')
               and (money_balance >= 0 or method = 'PROVIDER')
               and not exists (select from former_customer where customer_id = customer_order.customer_id)
-            group by customer_id, payment.test
+            group by customer_id, payment.test%2$s
             """;
+
+    private static final RecordMapper<Purchases> PURCHASES =
+            RecordMapper.of(Purchases.class).flatten(Holds.class);
 
     private final JdbcClient jdbc;
     private final Supplier<PaymentMode> mode;
@@ -52,13 +59,17 @@ class JdbcBuyerRepository implements BuyerRepository {
     @Override
     public Set<CustomerId> findBuyersBefore(Instant time, Collection<CustomerId> among) {
         return spending(
-                        "customer_id = any(:ids::uuid[]) and captured_at < :time and payment_hold is null"
-                                + " and not held_for_review and not held_for_blocked_mailbox",
+                        "customer_id = any(:ids::uuid[]) and captured_at < :time",
+                        ", " + RecordMapper.of(Holds.class).names(),
                         "")
                 .param("ids", texts(among, CustomerId::value))
                 .param("time", utc(time))
-                .query((row, _) -> customer(row))
-                .set();
+                .query(PURCHASES)
+                .list()
+                .stream()
+                .filter(it -> it.holds().inAnyStatus() == null)
+                .map(Purchases::customerId)
+                .collect(Collectors.toSet());
     }
 
     @Override
@@ -85,7 +96,7 @@ class JdbcBuyerRepository implements BuyerRepository {
 
     @Override
     public List<Buyer> bySpending(Instant since, int max) {
-        return spending("placed_at >= :since", "order by spent desc, customer_id limit :max")
+        return spending("placed_at >= :since", "", "order by spent desc, customer_id limit :max")
                 .param("since", utc(since))
                 .param("max", max)
                 .query(JdbcBuyerRepository::buyer)
@@ -94,7 +105,7 @@ class JdbcBuyerRepository implements BuyerRepository {
 
     @Override
     public List<Buyer> among(Collection<CustomerId> customers) {
-        return spending("customer_id = any(:ids::uuid[])", "")
+        return spending("customer_id = any(:ids::uuid[])", "", "")
                 .param("ids", texts(customers, CustomerId::value))
                 .query(JdbcBuyerRepository::buyer)
                 .list();
@@ -173,13 +184,14 @@ class JdbcBuyerRepository implements BuyerRepository {
                                 .formatted(
                                         customers,
                                         SPENDING.formatted(
-                                                "customer_id = any(array(select customer_id from changed))")))
+                                                "customer_id = any(array(select customer_id from changed))",
+                                                "")))
                 .param("ids", texts(ids, id -> id))
                 .update();
     }
 
-    private JdbcClient.StatementSpec spending(String condition, String order) {
-        return jdbc.sql(SPENDING.formatted(condition + " and payment.test = :test") + order)
+    private JdbcClient.StatementSpec spending(String condition, String groups, String order) {
+        return jdbc.sql(SPENDING.formatted(condition + " and payment.test = :test", groups) + order)
                 .param("test", mode.get().test());
     }
 
@@ -194,4 +206,7 @@ class JdbcBuyerRepository implements BuyerRepository {
     private static CustomerId customer(ResultSet row) throws SQLException {
         return new CustomerId(row.getObject("customer_id", UUID.class));
     }
+
+    /// A customer's orders that have the same holds.
+    private record Purchases(CustomerId customerId, Holds holds) {}
 }

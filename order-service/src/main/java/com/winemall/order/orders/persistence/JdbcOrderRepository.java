@@ -10,6 +10,7 @@ import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.StoreId;
 import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderState;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.starter.database.jdbc.RecordMapper;
@@ -41,9 +42,8 @@ class JdbcOrderRepository implements OrderRepository {
 
     private static final SqlTable<Payment> PAYMENTS = JdbcPaymentRepository.TABLE;
 
-    private static final String INSERT = OrderRowMapper.PLACED.insert();
-    private static final Update UPDATE_ALL = Update.of(OrderRowMapper.CHANGED);
-    private static final Update UPDATE_PROGRESS = Update.of(OrderRowMapper.PROGRESSED);
+    private static final Update UPDATE_ALL = Update.of(OrderRowMapper.TABLE);
+    private static final Update UPDATE_PAYMENT_STEP = Update.of(OrderRowMapper.PAYMENT_STEP);
 
     /// The subquery lets PostgreSQL reuse the plan, as in [SqlTable#update].
     private static final String WITHOUT_BOX =
@@ -81,9 +81,7 @@ class JdbcOrderRepository implements OrderRepository {
 
     @Override
     public void insert(Collection<Order> orders) {
-        if (!orders.isEmpty()) {
-            jdbc.sql(INSERT).params(OrderRowMapper.PLACED.parameters(orders)).update();
-        }
+        OrderRowMapper.TABLE.insert(jdbc, orders.stream().map(Order::state).toList());
     }
 
     /// All transactions lock in the same sequence: first the orders without a box, then whole
@@ -184,14 +182,17 @@ class JdbcOrderRepository implements OrderRepository {
     @Override
     public void update(List<Order> orders, List<Payment> payments) {
         var update =
-                orders.stream().anyMatch(Order::hasChangedDetails) ? UPDATE_ALL : UPDATE_PROGRESS;
+                orders.stream().allMatch(OrderRowMapper::isPaymentStep)
+                        ? UPDATE_PAYMENT_STEP
+                        : UPDATE_ALL;
+        var states = orders.stream().map(Order::state).toList();
         if (orders.isEmpty()) {
             PAYMENTS.store(jdbc, payments);
         } else if (payments.isEmpty()) {
-            jdbc.sql(update.sql()).params(update.table().parameters(orders)).update();
+            jdbc.sql(update.sql()).params(update.table().parameters(states)).update();
         } else {
             jdbc.sql(update.sqlWithPayments())
-                    .params(update.table().parameters(orders))
+                    .params(update.table().parameters(states))
                     .params(PAYMENTS.parameters(payments))
                     .update();
         }
@@ -384,13 +385,13 @@ class JdbcOrderRepository implements OrderRepository {
                 .single();
     }
 
-    private record Update(SqlTable<Order> table, String sql, String sqlWithPayments) {
+    private record Update(SqlTable<OrderState> table, String sql, String sqlWithPayments) {
 
         /// Repeats the join condition, so that no plan reads the whole primary key index.
         private static final String AMONG_IDS =
                 " and customer_order.id = any(array(select unnest(:customer_order_id::uuid[])))";
 
-        static Update of(SqlTable<Order> table) {
+        static Update of(SqlTable<OrderState> table) {
             var sql = table.update() + AMONG_IDS;
             return new Update(table, sql, "with orders as (" + sql + ") " + PAYMENTS.upsert());
         }

@@ -177,7 +177,7 @@ class JdbcUnpaidOrderRepository implements UnpaidOrderRepository, RetentionPolic
                         """)
                 .param("network", network)
                 .param("ids", texts(orders, Order::id))
-                .param("times", texts(orders, Order::placedAt))
+                .param("times", texts(orders, it -> it.placement().at()))
                 .update();
     }
 

@@ -23,7 +23,7 @@ public class CellarHandoff {
     public List<Order> send(List<Order> read) {
         var awaiting =
                 read.stream()
-                        .filter(it -> it.handover().awaitsCellar())
+                        .filter(it -> it.dispatch().awaitsCellar())
                         .map(Order::id)
                         .collect(Collectors.toSet());
         if (awaiting.isEmpty()) {

@@ -137,7 +137,7 @@ public interface OrderProblem {
             case PayOrder.Outcome.DeadlinePassed _ ->
                     rejected(
                             PAYMENT_WINDOW_CLOSED,
-                            "The order could be paid until " + order.paymentDueAt(),
+                            "The order could be paid until " + order.deadline().paymentDueAt(),
                             order);
             case PayOrder.Outcome.AddressMissing _ ->
                     rejected(
@@ -158,7 +158,10 @@ public interface OrderProblem {
                             order);
             case PayOrder.Outcome.BelowMinimumCharge _ -> NewFulfilment.belowMinimumCharge();
             case PayOrder.Outcome.NotPayable _ -> {
-                var cause = order.reason() == null ? "" : ", because of " + order.reason();
+                var cause =
+                        order.progress().reason() == null
+                                ? ""
+                                : ", because of " + order.progress().reason();
                 yield rejected(NOT_PAYABLE, "The order is " + order.status() + cause, order);
             }
         };

@@ -155,13 +155,16 @@ public record OrderView(
     }
 
     private static OrderView view(Order order, boolean forStaff, boolean showsLedger) {
-        var byStaff = order.reason() == CancelReason.OPERATOR ? order.cancellation() : null;
+        var byStaff =
+                order.progress().reason() == CancelReason.OPERATOR
+                        ? order.progress().cancellation()
+                        : null;
         var placedBy = order.checkout().placedBy();
         return new OrderView(
                 order.id(),
                 order.status(),
-                order.reason(),
-                order.remainingLines().stream().map(LineView::of).toList(),
+                order.progress().reason(),
+                order.bill().remainingLines().stream().map(LineView::of).toList(),
                 order.billing().basis().hasRefundedUnits() ? BoughtLine.allOf(order) : null,
                 order.checkout().promoCode(),
                 order.bill().subtotal(),
@@ -169,22 +172,22 @@ public record OrderView(
                 order.bill().deliveryCost(),
                 order.total(),
                 order.billing().keptForBox() == 0 ? null : order.billing().keptForBox(),
-                order.paymentDueAt(),
-                order.grace().endsAt(),
+                order.deadline().paymentDueAt(),
+                order.deadline().graceEndsAt(),
                 OfflinePaymentView.of(order, showsLedger),
-                order.position(),
-                order.saleId(),
-                order.billing().minimumBottlesRemaining() == 0
+                order.progress().position(),
+                order.terms().saleId(),
+                order.billing().minimumBottlesRemaining(order.terms()) == 0
                         ? null
-                        : order.billing().minimumBottlesRemaining(),
+                        : order.billing().minimumBottlesRemaining(order.terms()),
                 ShipmentView.of(order.handover().shipment()),
                 order.fulfilment(),
                 order.checkout().giftMessage(),
                 PickupView.of(order.handover().pickup()),
-                forStaff ? null : order.handover().code(),
+                forStaff ? null : order.dispatch().code(),
                 order.checkout().termsVersion(),
                 order.checkout().confirmedAge(),
-                order.isPlaced() ? AgreedConditions.of(order.conditions()) : null,
+                order.state().conditions() != null ? AgreedConditions.of(order.conditions()) : null,
                 placedBy == null ? null : placedBy.name(),
                 forStaff || order.hold() != FulfilmentHold.BLOCKED_MAILBOX ? order.hold() : null,
                 order.handover().addressChangedAt(),
@@ -193,12 +196,12 @@ public record OrderView(
                 order.handover().boxId(),
                 order.status().isInShop() ? order.handover().contentsChangedAt() : null,
                 order.billing().basis().promoCodeLapsed() ? true : null,
-                order.replaces(),
+                order.placement().replaces(),
                 order.isRefunded() ? true : null,
                 byStaff == null ? null : byStaff.message(),
                 byStaff == null || !forStaff ? null : byStaff.note(),
-                order.placedAt(),
-                order.updatedAt(),
+                order.placement().at(),
+                order.progress().updatedAt(),
                 forStaff ? order.customerId() : null,
                 OrderSaving.allOf(order),
                 OrderCase.allOf(order),
@@ -236,9 +239,9 @@ public record OrderView(
                             order.offline().moneyMissing(),
                             order.offline().surplus(),
                             showsLedger ? offline.entries() : null,
-                            (showsLedger && order.isInDoubt()) ? true : null,
-                            order.offline().reinstates(),
-                            order.offline().reinstatedAs());
+                            (showsLedger && order.holds().inDoubt()) ? true : null,
+                            order.placement().reinstates(),
+                            order.corrections().reinstatedAs());
         }
     }
 

@@ -81,7 +81,7 @@ public class PaymentMethodPolicy {
     }
 
     private List<OfferedMethod> methodsOfSale(Order order) {
-        var sale = order.saleId();
+        var sale = order.terms().saleId();
         return sale == null ? List.of() : sales.paymentMethodsOf(sale);
     }
 }

@@ -106,7 +106,8 @@ class ReinstatementController {
         var lapsed = orders.find(new OrderId(id)).orElseThrow(() -> OrderProblem.notFound(id));
         requireOrdering(lapsed);
         var forSale =
-                stock.forSale(lapsed.remainingLines().stream().map(LineItem::productId).toList());
+                stock.forSale(
+                        lapsed.bill().remainingLines().stream().map(LineItem::productId).toList());
         var latePayment = body.payment() == null ? null : body.payment().by(caller);
         var by = new Order.Staff(caller.id(), caller.name());
         var ledger = lapsed.offlinePayment();

@@ -133,14 +133,14 @@ class OrderRepairController implements OrderRepairApi {
         return new OrderSnapshot(
                 rules.placed(),
                 order.status().isDispatched(),
-                order.reason(),
+                order.progress().reason(),
                 lines.stream()
                         .map(it -> new AdjustedLine(it.productId(), it.quantity(), it.writtenOff()))
                         .toList(),
                 lines.stream().filter(it -> it.title() != null).map(LineItem::priced).toList(),
                 order.bill().discount(),
                 order.bill().couponDiscount(),
-                order.sagaVersion(),
+                order.progress().sagaVersion(),
                 keepOption,
                 intent == null ? 0 : rules.unrecordedRefund(intent));
     }

@@ -95,7 +95,7 @@ class RefundJob extends LeasedJob<Refund> implements RefundTrigger, OrderBatchLi
                                 refund,
                                 payments.find(order.id()).orElseThrow(),
                                 () -> refunds.of(Set.of(order.id())),
-                                order.isInDoubt());
+                                order.holds().inDoubt());
         change(refund, rules -> rules.applyResponse(refund, response));
     }
 

@@ -44,7 +44,7 @@ class OrderEntryListener implements OrderBatchListener {
         var notGranted =
                 undone.stream()
                         .filter(order ->
-                                order.origin() == OrderOrigin.ALLOCATION_REQUEST
+                                order.terms().origin() == OrderOrigin.ALLOCATION_REQUEST
                                         && order.wasRejected())
                         .map(Order::id)
                         .toList();
@@ -56,7 +56,7 @@ class OrderEntryListener implements OrderBatchListener {
     private void reduce(Collection<Order> orders) {
         Map<UUID, Map<UUID, Integer>> unitsByOrder = new HashMap<>();
         for (var order : orders) {
-            if (order.saleId() != null) {
+            if (order.terms().saleId() != null) {
                 unitsByOrder.put(order.id().value(), unitsKept(order));
             }
         }
@@ -69,7 +69,9 @@ class OrderEntryListener implements OrderBatchListener {
         return order.lines().stream()
                 .collect(
                         Collectors.toMap(
-                                line -> Objects.requireNonNull(order.itemOf(line)).value(),
+                                line ->
+                                        Objects.requireNonNull(order.placement().itemOf(line))
+                                                .value(),
                                 line -> Objects.requireNonNull(order.billing().unitsKept(line))));
     }
 
@@ -83,7 +85,7 @@ class OrderEntryListener implements OrderBatchListener {
 
     private static List<UUID> references(Collection<Order> orders, Predicate<Order> filter) {
         return orders.stream()
-                .filter(order -> order.saleId() != null)
+                .filter(order -> order.terms().saleId() != null)
                 .filter(filter)
                 .map(order -> order.id().value())
                 .toList();

@@ -175,7 +175,7 @@ class ReviewController {
                     user == null ? null : user.name(),
                     user == null ? null : user.email(),
                     fulfilment == null ? null : fulfilment.address(),
-                    order.units(),
+                    order.bill().units(),
                     order.status(),
                     RelatedOrders.isHeld(order),
                     row.clearedBy());

@@ -62,7 +62,7 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
     }
 
     private boolean isReviewed(Order order) {
-        var sale = order.saleId();
+        var sale = order.terms().saleId();
         return sale != null
                 && sales.find(sale)
                         .filter(it -> it.plan().safeguards().reviewed() != null)
@@ -100,7 +100,7 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
                 batch.ordersToNotifyAbout().stream()
                         .filter(it ->
                                 isPaid(it.status())
-                                        || isPaid(it.statusBefore())
+                                        || isPaid(it.stateBefore().progress().status())
                                         || it.offlinePayment() != null)
                         .filter(this::isReviewed)
                         .toList();
@@ -122,7 +122,7 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
                                               then review.cleared_by end
                         """)
                 .param("orders", texts(orders, Order::id))
-                .param("sales", texts(orders, Order::saleId))
+                .param("sales", texts(orders, it -> it.terms().saleId()))
                 .param("customers", texts(orders, Order::customerId))
                 .param(
                         "phones",
@@ -142,7 +142,7 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
     }
 
     private static SaleId saleOf(Order order) {
-        return Objects.requireNonNull(order.saleId());
+        return Objects.requireNonNull(order.terms().saleId());
     }
 
     private static Fulfilment.@Nullable Address addressOf(Order order) {

@@ -87,7 +87,7 @@ class PossibleOrdersTest {
     void an_order_without_bottles_has_left_the_shop_and_counts_as_refunded() {
         assertThat(ALL)
                 .map(it -> it.order)
-                .filteredOn(order -> order.units() == 0)
+                .filteredOn(order -> order.bill().units() == 0)
                 .isNotEmpty()
                 .allMatch(order -> order.status().isDispatched() && order.isRefunded());
     }
@@ -134,7 +134,7 @@ class PossibleOrdersTest {
         while (!open.isEmpty()) {
             var it = open.poll();
             var payment = it.payment == null ? "none" : it.payment.status();
-            if (seen.add(List.of(traits(it), it.order.units(), payment, it.mode))) {
+            if (seen.add(List.of(traits(it), it.order.bill().units(), payment, it.mode))) {
                 found.add(it);
                 for (var step : steps(it)) {
                     var next = it.copy().then(step);
@@ -143,7 +143,7 @@ class PossibleOrdersTest {
                         open.add(next.copy());
                     }
                 }
-                if (it.order.dueAt() != null) {
+                if (it.order.progress().dueAt() != null) {
                     open.add(it.copy().due().copy());
                 }
             }
@@ -225,7 +225,7 @@ class PossibleOrdersTest {
 
     private static List<Consumer<LockedOrder>> requests(StoredOrder it) {
         var all =
-                it.order.remainingLines().stream()
+                it.order.bill().remainingLines().stream()
                         .map(line -> new OrderLine(line.productId(), line.quantity()))
                         .toList();
         var first = all.stream().limit(1).toList();
@@ -268,7 +268,7 @@ class PossibleOrdersTest {
     }
 
     private static List<OrderOutcome> outcomes(Order order) {
-        long version = order.sagaVersion() + 1;
+        long version = order.progress().sagaVersion() + 1;
         if (order.status() == OrderStatus.PAYING) {
             return List.of(
                     new OrderOutcome.OrderStockCommitted(ID, version, CUSTOMER),
@@ -289,7 +289,7 @@ class PossibleOrdersTest {
                                         30_000,
                                         it.quantity()))
                         .toList();
-        long subtotal = 30_000L * order.units();
+        long subtotal = 30_000L * order.bill().units();
         List<OrderOutcome> outcomes = new ArrayList<>();
         for (long discount : List.of(1_000L, subtotal)) {
             outcomes.add(
@@ -351,11 +351,11 @@ class PossibleOrdersTest {
         var refund = lastRefund(it);
         return Stream.of(
                         order.status(),
-                        order.reason(),
-                        order.remainingLines().size(),
+                        order.progress().reason(),
+                        order.bill().remainingLines().size(),
                         order.lines().getFirst().title() != null,
                         order.total() > 0,
-                        order.saleId() != null,
+                        order.terms().saleId() != null,
                         order.fulfilment() == null ? null : order.fulfilment().type(),
                         order.handover().pickup() != null,
                         order.hold(),
@@ -363,7 +363,7 @@ class PossibleOrdersTest {
                         order.handover().addressChangedAt() != null,
                         order.status().isInShop() && order.handover().contentsChangedAt() != null,
                         order.isRefunded(),
-                        order.cancellation() != null,
+                        order.progress().cancellation() != null,
                         money(order),
                         refund == null ? null : refund.state())
                 .map(Objects::toString)

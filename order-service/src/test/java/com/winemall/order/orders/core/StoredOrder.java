@@ -30,7 +30,6 @@ import com.winemall.order.orders.core.fulfilment.StoreId;
 import com.winemall.order.orders.core.order.Checkout;
 import com.winemall.order.orders.core.order.FulfilmentSettings;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.core.order.OrderBuilder;
 import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.orders.core.order.Placement;
@@ -64,13 +63,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.springframework.test.util.ReflectionTestUtils;
-import org.springframework.util.ReflectionUtils;
 
 /// One order with its rows, in memory. It has two bottles of Almaviva for 30,000 won each and a
 /// Barolo for 20,000 won, with a discount of 1,000 won: the lines' shares are 750 and 250.
@@ -296,7 +292,7 @@ public final class StoredOrder {
     /// One transaction that has locked another order, too.
     public <R> R changeWith(StoredOrder other, Function<LockedOrder, R> rule) {
         var settings = new OrderSettings(TIMES, TIMES_TO_PAY, fulfilment, PAYMENTS, mode, LAW, vat);
-        if (!order.isPlaced()) {
+        if (order.state().conditions() == null) {
             order.setConditions(settings.conditions(order.fulfilment(), now));
         }
         var sources =
@@ -398,7 +394,7 @@ public final class StoredOrder {
     }
 
     public StoredOrder due() {
-        return at(order.dueAt()).then(LockedOrder::handleDue);
+        return at(order.progress().dueAt()).then(LockedOrder::handleDue);
     }
 
     public StoredOrder disputed(Dispute dispute) {
@@ -513,19 +509,6 @@ public final class StoredOrder {
 
     /// Returns the order as it would be read after it was stored, without the marks of its changes.
     private static Order reread(Order order) {
-        var copy =
-                new OrderBuilder(
-                                order.checkout(),
-                                order.bill(),
-                                order.status(),
-                                order.version(),
-                                order.updatedAt())
-                        .build((Placement) field(order, "placement"));
-        ReflectionUtils.shallowCopyFieldState(field(order, "state"), field(copy, "state"));
-        return copy;
-    }
-
-    private static Object field(Order order, String name) {
-        return Objects.requireNonNull(ReflectionTestUtils.getField(order, name));
+        return new Order(order.state());
     }
 }

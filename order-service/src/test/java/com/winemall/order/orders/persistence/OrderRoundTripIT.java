@@ -164,10 +164,7 @@ class OrderRoundTripIT {
     }
 
     private void assertIsStored(Order order) {
-        assertThat(orders.find(order.id()).orElseThrow())
-                .usingRecursiveComparison()
-                .ignoringFields("revision", "statusBefore")
-                .isEqualTo(order);
+        assertThat(orders.find(order.id()).orElseThrow().state()).isEqualTo(order.state());
     }
 
     private static StoredOrder replacement() {

@@ -1,36 +1,34 @@
 package com.winemall.order.orders.persistence;
 
+import static com.winemall.order.orders.core.StoredOrder.anOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.JavaFieldAccess.AccessType;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.winemall.order.orders.core.order.Order;
-import java.util.Locale;
+import com.winemall.order.orders.core.provider.PaymentMode;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OrderRowMapperTest {
 
     @Test
-    void the_progress_update_stores_every_field_that_is_edited_as_progress() {
-        var columns =
-                new ClassFileImporter()
-                        .importPackagesOf(Order.class).stream()
-                                .flatMap(type -> type.getMethodCallsFromSelf().stream())
-                                .filter(call -> call.getName().equals("editProgress"))
-                                .flatMap(call -> call.getOrigin().getFieldAccesses().stream())
-                                .filter(it -> it.getAccessType() == AccessType.SET)
-                                .filter(it ->
-                                        it.getTargetOwner().getSimpleName().equals("OrderState"))
-                                .map(it -> snakeCase(it.getName()))
-                                .toList();
+    void the_steps_of_a_payment_take_the_short_update() {
+        var inTrial = anOrder();
+        inTrial.mode = new PaymentMode("KRW", true);
+        var steps =
+                List.of(
+                        anOrder().paying(),
+                        anOrder().authorized(),
+                        anOrder().authorized().committed(),
+                        anOrder().paid(),
+                        inTrial.paid());
 
-        assertThat(columns)
-                .as("add the column to OrderRowMapper.PROGRESSED, or use OrderRevision.edit")
-                .contains("status")
-                .isSubsetOf(OrderRowMapper.PROGRESSED.names().split(", ", -1));
+        assertThat(steps)
+                .extracting(it -> it.order)
+                .allMatch(it -> !it.state().equals(it.stateBefore()))
+                .allMatch(OrderRowMapper::isPaymentStep);
     }
 
-    private static String snakeCase(String field) {
-        return field.replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT);
+    @Test
+    void a_change_of_the_status_does_not_hide_one_of_the_bill() {
+        assertThat(OrderRowMapper.isPaymentStep(anOrder().paymentRequested().order)).isFalse();
     }
 }

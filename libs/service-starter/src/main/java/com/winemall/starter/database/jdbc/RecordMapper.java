@@ -100,6 +100,11 @@ public final class RecordMapper<R extends Record> implements RowMapper<R> {
                 root.replaceLeaves(it -> matches.contains(it.path()) ? change.apply(it) : it));
     }
 
+    /// Returns the names of the columns, separated by commas, for a `select` or `group by`.
+    public String names() {
+        return String.join(", ", root.leaves().map(Leaf::column).toList());
+    }
+
     List<SqlTable.Column<R>> columns() {
         return root.leaves().map(Leaf::<R>toColumn).toList();
     }

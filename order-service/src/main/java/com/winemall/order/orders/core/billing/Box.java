@@ -24,7 +24,7 @@ public record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
 
     public static Box of(List<Order> orders) {
         var first =
-                orders.stream().filter(it -> !it.handover().isAddedToBox()).findAny().orElseThrow();
+                orders.stream().filter(it -> !it.dispatch().isAddedToBox()).findAny().orElseThrow();
         return new Box(
                 first.id(),
                 first.conditions().delivery(),

@@ -2,6 +2,7 @@ package com.winemall.order.orders.core.order;
 
 import com.winemall.contracts.PriceRequest;
 import com.winemall.contracts.PromoCode;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// The checkout data submitted with an order.
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param giftMessage the text to print on the packing slip
 /// @param priceRequest the customer's groups and mixed cases; null if the order gets no automatic
 ///   discount
+@RecordBuilder
 public record Checkout(
         @Nullable PromoCode promoCode,
         @Nullable String mailboxHash,
@@ -23,48 +25,8 @@ public record Checkout(
         @Nullable String traceparent,
         Order.@Nullable Staff placedBy,
         @Nullable String giftMessage,
-        @Nullable PriceRequest priceRequest) {
+        @Nullable PriceRequest priceRequest)
+        implements CheckoutBuilder.With {
 
-    public static final Checkout NONE =
-            new Checkout(null, null, null, null, null, null, null, null);
-
-    static Checkout byStaff(Order.Staff staff) {
-        return new Checkout(null, null, null, null, null, staff, null, null);
-    }
-
-    Checkout withTerms(String version) {
-        return new Checkout(
-                promoCode,
-                mailboxHash,
-                version,
-                confirmedAge,
-                traceparent,
-                placedBy,
-                giftMessage,
-                priceRequest);
-    }
-
-    Checkout withConfirmedAge(int age) {
-        return new Checkout(
-                promoCode,
-                mailboxHash,
-                termsVersion,
-                age,
-                traceparent,
-                placedBy,
-                giftMessage,
-                priceRequest);
-    }
-
-    Checkout withoutGiftMessage() {
-        return new Checkout(
-                promoCode,
-                mailboxHash,
-                termsVersion,
-                confirmedAge,
-                traceparent,
-                placedBy,
-                null,
-                priceRequest);
-    }
+    public static final Checkout NONE = CheckoutBuilder.builder().build();
 }

@@ -1,11 +1,9 @@
 package com.winemall.order.orders.core.order;
 
-import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
@@ -14,15 +12,14 @@ import com.winemall.order.orders.core.order.OrderRevision.Change;
 import com.winemall.order.orders.core.pricing.Bill;
 import com.winemall.order.orders.core.pricing.Conditions;
 import com.winemall.order.orders.core.pricing.LineItem;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// The order aggregate root. It holds the status and the bill, and delegates to [BillingState],
-/// [OfflinePaymentState], [GracePeriod], [Handover] and [OrderRevision]. Amounts are in minor
-/// units.
+/// The order aggregate root: its [OrderState], and the transitions that change it. Those of three
+/// subjects are in [OfflinePaymentState], [GracePeriod] and [Dispatch]. Amounts are in minor units.
 ///
 /// Mutable and not thread-safe. Only the transaction that holds its row lock may change it, through
 /// `LockedOrder`.
@@ -31,18 +28,10 @@ public final class Order {
     /// The maximum number of lines in an order request.
     public static final int LINES_MAX = 20;
 
-    private Placement placement;
-    private final OrderState state;
-    private final OrderStatus statusBefore;
-
-    /// Tracks the unsaved changes, and gives them a version.
     private final OrderRevision revision;
 
-    /// @param state the mutable state, which this order takes ownership of
-    Order(Placement placement, OrderState state) {
-        this.placement = placement;
-        this.state = state;
-        this.statusBefore = state.status;
+    /// Rehydrates a stored order.
+    public Order(OrderState state) {
         this.revision = new OrderRevision(state);
     }
 
@@ -58,9 +47,8 @@ public final class Order {
             Instant now) {
         var origin = checkout.placedBy() == null ? OrderOrigin.CHECKOUT : OrderOrigin.STAFF;
         var terms = Placement.Terms.standard(origin, whenOutOfStock);
-        var state = OrderState.pending(lines, checkout, times, now);
-        state.fulfilment = fulfilment;
-        return new Order(Placement.of(id, customer, terms, times, now), state);
+        var placement = Placement.of(id, customer, terms, times, now);
+        return new Order(OrderState.pending(placement, lines, checkout, fulfilment, times));
     }
 
     /// Creates an order that a limited sale places for a customer.
@@ -71,9 +59,8 @@ public final class Order {
             Placement.Terms terms,
             OrderTimes times,
             Instant now) {
-        return new Order(
-                Placement.of(id, customer, terms, times, now),
-                OrderState.pending(lines, Checkout.NONE, times, now));
+        var placement = Placement.of(id, customer, terms, times, now);
+        return new Order(OrderState.pending(placement, lines, Checkout.NONE, null, times));
     }
 
     /// Creates an order that replaces bottles of this one.
@@ -84,86 +71,40 @@ public final class Order {
             @Nullable Fulfilment destination,
             OrderTimes times,
             Instant now) {
-        var replacement =
-                placed(
-                        id,
-                        customerId(),
-                        lines,
-                        WhenOutOfStock.CANCEL,
-                        Checkout.byStaff(by),
-                        destination,
-                        times,
-                        now);
-        replacement.state.replaces = id();
-        return replacement;
+        var terms = Placement.Terms.standard(OrderOrigin.STAFF, WhenOutOfStock.CANCEL);
+        var placement = Placement.of(id, customerId(), terms, times, now).withReplaces(id());
+        var checkout = Checkout.NONE.withPlacedBy(by);
+        return new Order(OrderState.pending(placement, lines, checkout, destination, times));
     }
 
     /// Creates an order that reinstates this lapsed one, with its prices and conditions.
     public Order successor(
             Placement next, Checkout checkout, OfflinePayment ledger, OrderTimes times) {
         var lines =
-                remainingLines().stream()
+                bill().remainingLines().stream()
                         .map(it -> LineItem.agreed(it.productId(), it.quantity(), it.unitPrice()))
                         .toList();
-        var successor = OrderState.pending(lines, checkout, times, next.at());
-        successor.fulfilment = state.fulfilment;
-        successor.conditions = conditions();
-        successor.offlinePayment = ledger.withRequestedDeadline(next.at());
-        successor.reinstates = id();
-        successor.basis = state.basis.forSuccessor(lines);
-        return new Order(next, successor);
-    }
-
-    public BillingState billing() {
-        return new BillingState(this, state);
-    }
-
-    public OfflinePaymentState offline() {
-        return new OfflinePaymentState(this, state);
-    }
-
-    public GracePeriod grace() {
-        return new GracePeriod(this, state);
-    }
-
-    public Handover handover() {
-        return new Handover(this, state);
-    }
-
-    @Internal
-    public OrderRevision revision() {
-        return revision;
+        var pending =
+                OrderState.pending(next.withReinstates(id()), lines, checkout, fulfilment(), times);
+        var basis = billing().basis().forSuccessor(lines);
+        return new Order(
+                pending.withConditions(conditions())
+                        .withOfflinePayment(ledger.withRequestedDeadline(next.at()))
+                        .withBilling(pending.billing().withBasis(basis)));
     }
 
     /// Called once, when the order is placed.
     @Internal
     public void setConditions(Conditions conditions) {
-        state.conditions = conditions;
-    }
-
-    @Internal
-    public void setDeliveryRate(DeliveryRate rate) {
-        revision.edit().conditions = conditions().with(rate);
+        revision.prepare(it -> it.withConditions(conditions));
     }
 
     /// Puts an order on hold before it is placed.
     public void holdForBlockedMailboxFromStart() {
-        if (isPlaced()) {
+        if (state().conditions() != null) {
             throw new IllegalStateException("order " + id() + " is already placed");
         }
-        state.heldForBlockedMailbox = true;
-    }
-
-    /// Gives a guest's order to the account that has claimed it.
-    @Internal
-    public void transferTo(CustomerId account) {
-        revision.edit().claimedAt = revision.now();
-        placement = placement.withCustomer(account);
-    }
-
-    /// Returns null unless an account has claimed the order from a guest.
-    public @Nullable Instant claimedAt() {
-        return state.claimedAt;
+        revision.prepare(it -> it.withHolds(holds().withHeldForBlockedMailbox(true)));
     }
 
     // The saga's outcomes.
@@ -171,39 +112,39 @@ public final class Order {
     /// Records the version of the saga's outcome.
     @Internal
     public void outcomeApplied(long outcomeVersion) {
-        revision.editProgress(Change.INTERNAL).sagaVersion = outcomeVersion;
+        changeProgress(Change.INTERNAL, it -> it.withSagaVersion(outcomeVersion));
     }
 
     @Internal
     public void setDueAt(@Nullable Instant next) {
-        revision.editProgress(Change.INTERNAL).dueAt = next;
+        changeProgress(Change.INTERNAL, it -> it.withDueAt(next));
     }
 
     @Internal
     public void backorder(int position, Instant resendAt) {
-        revision.edit().position = position;
+        changeProgress(Change.VISIBLE, it -> it.withPosition(position));
         move(OrderTransition.BACKORDER, resendAt);
     }
 
     /// Sets the prices once the stock is reserved. A backorder leaves its queue.
     @Internal
     public void price(Bill priced) {
-        revision.edit().position = null;
+        changeProgress(Change.VISIBLE, it -> it.withPosition(null));
         setBill(priced);
     }
 
     @Internal
     public void requestPayment(Instant deadline) {
         // The saga has set the deadline, and a stop may have delayed its outcome since.
-        revision.edit().deadlineCountsFrom =
-                state.status == OrderStatus.PENDING ? placedAt() : revision.now();
-        revision.edit().paymentDueAt = deadline;
+        var from = status() == OrderStatus.PENDING ? placement().at() : revision.now();
+        changeDeadline(
+                Change.VISIBLE, it -> it.withPaymentDueAt(deadline).withDeadlineCountsFrom(from));
         move(OrderTransition.REQUEST_PAYMENT, deadline);
     }
 
     @Internal
     public void requestCancellation(Cancellation cancellation, Instant resendAt) {
-        revision.edit().cancellation = cancellation;
+        changeProgress(Change.VISIBLE, it -> it.withCancellation(cancellation));
         reschedule(resendAt);
     }
 
@@ -226,11 +167,11 @@ public final class Order {
 
     /// Keeps the reason, and any note or message that staff wrote.
     private void recordEnd(Cancellation cancellation) {
-        revision.edit().reason = cancellation.reason();
-        revision.edit().position = null;
+        changeProgress(
+                Change.VISIBLE, it -> it.withReason(cancellation.reason()).withPosition(null));
         if (cancellation.reason() == CancelReason.OPERATOR
                 && (cancellation.note() != null || cancellation.message() != null)) {
-            revision.edit().cancellation = cancellation;
+            changeProgress(Change.VISIBLE, it -> it.withCancellation(cancellation));
         }
     }
 
@@ -239,7 +180,7 @@ public final class Order {
     @Internal
     public void startPaying() {
         changeStatus(OrderTransition.START_PAYMENT, Change.TRANSIENT);
-        revision.editProgress(Change.TRANSIENT).dueAt = null;
+        setDueAt(null);
     }
 
     @Internal
@@ -249,13 +190,14 @@ public final class Order {
 
     @Internal
     public void failPayment() {
-        move(OrderTransition.FAIL_PAYMENT, state.paymentDueAt);
+        move(OrderTransition.FAIL_PAYMENT, deadline().paymentDueAt());
     }
 
     @Internal
     public void markPaid(boolean byTestPayment) {
-        revision.editProgress(Change.VISIBLE).paymentHold =
-                byTestPayment ? FulfilmentHold.TEST_PAYMENT : state.paymentHold;
+        if (byTestPayment) {
+            changeHolds(it -> it.withPaymentHold(FulfilmentHold.TEST_PAYMENT));
+        }
         move(OrderTransition.CAPTURE_PAYMENT, null);
     }
 
@@ -263,86 +205,96 @@ public final class Order {
     /// customer has the extra time if that payment fails.
     @Internal
     public void extend(Instant deadline) {
-        revision.edit().paymentDueAt = deadline;
-        reschedule(state.status == OrderStatus.NOTPAYED ? deadline : state.dueAt);
-    }
-
-    @Internal
-    public void setBill(Bill next) {
-        revision.edit().bill = next;
-        scheduleNowIfDecided();
-    }
-
-    /// Triggers the timer when recorded payments cover the order, or when a reopened order has lost
-    /// its stock, whichever change caused it.
-    void scheduleNowIfDecided() {
-        var offline = offline();
-        if (offline.isCovered() || offline.hasLostStock()) {
-            setDueAt(revision.now());
-        }
-    }
-
-    /// Records the terms and the age that the customer confirmed. Earlier confirmations are kept.
-    @Internal
-    public void confirm(@Nullable String termsVersion, @Nullable Integer age) {
-        if (termsVersion != null && state.checkout.termsVersion() == null) {
-            revision.edit(Change.INTERNAL).checkout = state.checkout.withTerms(termsVersion);
-        }
-        if (age != null && state.checkout.confirmedAge() == null) {
-            revision.edit(Change.INTERNAL).checkout = state.checkout.withConfirmedAge(age);
-        }
+        changeDeadline(Change.VISIBLE, it -> it.withPaymentDueAt(deadline));
+        reschedule(status() == OrderStatus.NOTPAYED ? deadline : progress().dueAt());
     }
 
     @Internal
     public void markNotified(Instant at) {
-        revision.edit(Change.INTERNAL).notifiedAt = at;
+        changeDeadline(Change.INTERNAL, it -> it.withNotifiedAt(at));
     }
 
     @Internal
     public void countDeadlineFrom(Instant time) {
-        revision.edit(Change.INTERNAL).deadlineCountsFrom = time;
+        changeDeadline(Change.INTERNAL, it -> it.withDeadlineCountsFrom(time));
+    }
+
+    // The bill and the holds.
+
+    @Internal
+    public void setDeliveryRate(DeliveryRate rate) {
+        revision.edit(it -> it.withConditions(conditions().with(rate)));
     }
 
     @Internal
-    public void setPaymentHold(@Nullable FulfilmentHold hold) {
-        revision.edit().paymentHold = hold;
+    public void setBill(Bill next) {
+        changeBilling(it -> it.withBill(next));
     }
 
     @Internal
-    public void setHeldForReview(boolean isHeld) {
-        revision.edit().heldForReview = isHeld;
+    public void changeBilling(UnaryOperator<Billing> edit) {
+        long total = total();
+        revision.edit(it -> it.withBilling(edit.apply(billing())));
+        if (total() != total) {
+            scheduleNowIfDecided();
+        }
+    }
+
+    /// Called once product-service has settled all units removed from the order.
+    @Internal
+    public void countUnitsKept() {
+        var kept =
+                lines().stream()
+                        .map(it -> it.writtenOff() + (status().isEnded() ? 0 : it.quantity()))
+                        .toList();
+        revision.edit(Change.INTERNAL, it -> it.withBilling(billing().withUnitsKept(kept)));
     }
 
     @Internal
-    public void setHeldForBlockedMailbox(boolean isHeld) {
-        revision.edit().heldForBlockedMailbox = isHeld;
-    }
-
-    @Internal
-    public void setHeldForWithdrawal(boolean isHeld) {
-        revision.edit().heldForWithdrawal = isHeld;
-    }
-
-    @Internal
-    public void setShort(boolean isShort) {
-        revision.edit().isShort = isShort;
-        scheduleNowIfDecided();
+    public void changeHolds(UnaryOperator<Holds> edit) {
+        boolean wasShort = holds().isShort();
+        revision.edit(it -> it.withHolds(edit.apply(holds())));
+        if (holds().isShort() != wasShort) {
+            scheduleNowIfDecided();
+        }
     }
 
     @Internal
     public void setInDoubt(boolean inDoubt) {
-        revision.edit(Change.BY_AUDIT).inDoubt = inDoubt;
+        revision.edit(Change.BY_AUDIT, it -> it.withHolds(holds().withInDoubt(inDoubt)));
+    }
+
+    // The customer.
+
+    /// Records the terms and the age that the customer confirmed. Earlier confirmations are kept.
+    @Internal
+    public void confirm(@Nullable String termsVersion, @Nullable Integer age) {
+        if (termsVersion != null && checkout().termsVersion() == null) {
+            changeCheckout(it -> it.withTermsVersion(termsVersion));
+        }
+        if (age != null && checkout().confirmedAge() == null) {
+            changeCheckout(it -> it.withConfirmedAge(age));
+        }
+    }
+
+    /// Gives a guest's order to the account that has claimed it.
+    @Internal
+    public void transferTo(CustomerId account) {
+        var claimed = placement().withCustomerId(account).withClaimedAt(revision.now());
+        revision.edit(it -> it.withPlacement(claimed));
     }
 
     @Internal
     public void erasePersonalData() {
-        var previous = state.cancellation;
-        revision.edit(Change.INTERNAL).cancellation =
-                previous == null ? null : new Cancellation(previous.reason(), null);
-        revision.edit(Change.INTERNAL).erasedCountry = handover().country();
-        revision.edit(Change.INTERNAL).fulfilment = null;
-        revision.edit(Change.INTERNAL).checkout = state.checkout.withoutGiftMessage();
+        var previous = progress().cancellation();
+        var cancellation = previous == null ? null : new Cancellation(previous.reason(), null);
+        var handover = handover().withErasedCountry(handover().country()).withFulfilment(null);
+        changeProgress(Change.INTERNAL, it -> it.withCancellation(cancellation));
+        changeCheckout(it -> it.withGiftMessage(null));
+        revision.edit(Change.INTERNAL, it -> it.withHandover(handover));
     }
+
+    // What the transitions share.
 
     void move(OrderTransition transition, @Nullable Instant due) {
         changeStatus(transition, Change.VISIBLE);
@@ -353,53 +305,76 @@ public final class Order {
     ///
     /// @throws IllegalStateException if the transition is not allowed from the current status
     private void changeStatus(OrderTransition transition, Change change) {
-        if (!transition.isAllowedFrom(state.status)) {
+        if (!transition.isAllowedFrom(status())) {
             throw new IllegalStateException(
                     "%s is not allowed for order %s in status %s"
-                            .formatted(transition, id(), state.status));
+                            .formatted(transition, id(), status()));
         }
-        revision.editProgress(change).status = transition.target();
+        changeProgress(change, it -> it.withStatus(transition.target()));
     }
 
     private void reschedule(@Nullable Instant due) {
-        revision.editProgress(Change.VISIBLE).dueAt = due;
+        changeProgress(Change.VISIBLE, it -> it.withDueAt(due));
         scheduleNowIfDecided();
     }
 
-    /// Returns whether more than its status, timer and versions have to be stored.
-    public boolean hasChangedDetails() {
-        return revision.hasChangedDetails();
+    /// Triggers the timer when recorded payments cover the order, or when a reopened order has lost
+    /// its stock, whichever change caused it.
+    void scheduleNowIfDecided() {
+        if (offline().isCovered() || offline().hasLostStock()) {
+            setDueAt(revision.now());
+        }
     }
 
-    /// Returns the status that the order had when it was loaded.
-    public OrderStatus statusBefore() {
-        return statusBefore;
+    private void changeProgress(Change change, UnaryOperator<Progress> edit) {
+        revision.edit(change, it -> it.withProgress(edit.apply(progress())));
     }
+
+    private void changeCheckout(UnaryOperator<Checkout> edit) {
+        revision.edit(Change.INTERNAL, it -> it.withCheckout(edit.apply(checkout())));
+    }
+
+    void changeDeadline(Change change, UnaryOperator<PaymentDeadline> edit) {
+        revision.edit(change, it -> it.withDeadline(edit.apply(deadline())));
+    }
+
+    void changeHandover(UnaryOperator<Handover> edit) {
+        revision.edit(it -> it.withHandover(edit.apply(handover())));
+    }
+
+    // Queries.
 
     /// Returns whether the saga rejected the order, so that the customer never got a payment
     /// request.
     public boolean wasRejected() {
-        return state.status.isEnded() && state.paymentDueAt == null && state.cancellation == null;
+        return status().isEnded()
+                && deadline().paymentDueAt() == null
+                && progress().cancellation() == null;
     }
 
     public boolean awaitsPayment() {
-        return state.status == OrderStatus.NOTPAYED || state.status == OrderStatus.PAYING;
+        return status() == OrderStatus.NOTPAYED || status() == OrderStatus.PAYING;
     }
 
     /// Whether it awaits a payment, and the deadline has passed.
     public boolean isOverdue(Instant now) {
-        return awaitsPayment() && !now.isBefore(Objects.requireNonNull(state.paymentDueAt));
+        return awaitsPayment() && !now.isBefore(Objects.requireNonNull(deadline().paymentDueAt()));
     }
 
     /// Whether it has left the shop, and all its bottles or all its money were refunded since.
     public boolean isRefunded() {
-        return state.refunded || (state.status.isDispatched() && units() == 0);
+        return billing().refunded() || (status().isDispatched() && bill().units() == 0);
+    }
+
+    /// Returns the hold that takes precedence. Others may remain when it ends.
+    public @Nullable FulfilmentHold hold() {
+        return holds().first(status(), offline().moneyMissing() > 0);
     }
 
     /// Returns whether only staff can cancel the order. A customer cannot cancel one that has gone
     /// to the cellar, because its parcel may be leaving.
     public boolean needsStaffFor(Cancellation cancellation) {
-        return state.status == OrderStatus.PREPARING
+        return status() == OrderStatus.PREPARING
                 && handover().inCellarSince() != null
                 && cancellation.reason() == CancelReason.CUSTOMER_REQUEST;
     }
@@ -416,198 +391,111 @@ public final class Order {
                 : new Cancellation(CancelReason.OPERATOR, note, message);
     }
 
-    public Bottles bottles() {
-        return bill().bottles();
+    public OfflinePaymentState offline() {
+        return new OfflinePaymentState(this);
     }
 
-    /// Returns the units of all lines, in which a case counts once.
-    public int units() {
-        return lines().stream().mapToInt(LineItem::quantity).reduce(0, Math::addExact);
+    public GracePeriod grace() {
+        return new GracePeriod(this);
     }
 
-    /// Returns the offer item whose allotment a line draws from, or null for general stock.
-    public @Nullable SaleId itemOf(LineItem line) {
-        return line.itemId() == null ? saleId() : line.itemId();
+    public Dispatch dispatch() {
+        return new Dispatch(this);
     }
 
-    /// Returns the lines without those that were cancelled or refunded completely.
-    public List<LineItem> remainingLines() {
-        return lines().stream().filter(line -> line.quantity() > 0).toList();
+    @Internal
+    public OrderRevision revision() {
+        return revision;
     }
 
-    public OrderId id() {
-        return placement.id();
+    // The state. Its records are snapshots, so read them again after a change.
+
+    public OrderState state() {
+        return revision.state();
     }
 
-    public CustomerId customerId() {
-        return placement.customerId();
+    /// Returns the state that the order had when it was loaded.
+    public OrderState stateBefore() {
+        return revision.initial();
     }
 
-    public WhenOutOfStock whenOutOfStock() {
-        return placement.terms().whenOutOfStock();
+    /// Call it only for an order that an `OrderBatch` has placed.
+    public Conditions conditions() {
+        return Objects.requireNonNull(state().conditions());
     }
 
-    public OrderOrigin origin() {
-        return placement.terms().origin();
-    }
-
-    public @Nullable SaleId saleId() {
-        return placement.terms().saleId();
-    }
-
-    public int minimumBottles() {
-        return placement.terms().minimumBottles();
+    public Placement placement() {
+        return state().placement();
     }
 
     public Checkout checkout() {
-        return state.checkout;
+        return state().checkout();
     }
 
-    /// Returns false for a new order that no `OrderBatch` has placed yet.
-    public boolean isPlaced() {
-        return state.conditions != null;
+    public Progress progress() {
+        return state().progress();
     }
 
-    /// Call it only for an order that [#isPlaced].
-    public Conditions conditions() {
-        return Objects.requireNonNull(state.conditions);
+    public PaymentDeadline deadline() {
+        return state().deadline();
     }
 
-    public Instant placedAt() {
-        return placement.at();
-    }
-
-    public Instant waitUntil() {
-        return placement.waitUntil();
-    }
-
-    public @Nullable Duration unattendedPaymentWindow() {
-        return placement.terms().unattendedPaymentWindow();
-    }
-
-    public Bill bill() {
-        return state.bill;
-    }
-
-    public List<LineItem> lines() {
-        return state.bill.lines();
-    }
-
-    public long total() {
-        return state.bill.total();
-    }
-
-    public OrderStatus status() {
-        return state.status;
-    }
-
-    public @Nullable CancelReason reason() {
-        return state.reason;
-    }
-
-    public @Nullable Integer position() {
-        return state.position;
-    }
-
-    public @Nullable Instant paymentDueAt() {
-        return state.paymentDueAt;
-    }
-
-    public @Nullable Cancellation cancellation() {
-        return state.cancellation;
-    }
-
-    public @Nullable Instant dueAt() {
-        return state.dueAt;
-    }
-
-    public long sagaVersion() {
-        return state.sagaVersion;
-    }
-
-    public long version() {
-        return state.version;
-    }
-
-    public Instant updatedAt() {
-        return state.updatedAt;
-    }
-
-    public @Nullable Fulfilment fulfilment() {
-        return state.fulfilment;
+    public Billing billing() {
+        return state().billing();
     }
 
     public @Nullable OfflinePayment offlinePayment() {
-        return state.offlinePayment;
+        return state().offlinePayment();
     }
 
-    /// Returns the hold that takes precedence. Others may remain when it ends.
-    public @Nullable FulfilmentHold hold() {
-        var inAnyStatus = holdInAnyStatus();
-        if (inAnyStatus != null || !state.status.isPaid()) {
-            return inAnyStatus;
-        }
-        if (state.inDoubt) {
-            return FulfilmentHold.IN_DOUBT;
-        }
-        if (state.isShort && state.status.isInShop()) {
-            return FulfilmentHold.SHORT;
-        }
-        if (state.heldForWithdrawal && state.status.isInShop()) {
-            return FulfilmentHold.WITHDRAWAL;
-        }
-        return offline().moneyMissing() > 0 ? FulfilmentHold.UNPAID : null;
+    public Corrections corrections() {
+        return state().corrections();
     }
 
-    /// Like [#hold], but without the holds that apply only while the order is paid.
-    public @Nullable FulfilmentHold holdInAnyStatus() {
-        if (state.paymentHold != null) {
-            return state.paymentHold;
-        }
-        if (state.heldForReview) {
-            return FulfilmentHold.REVIEW;
-        }
-        return state.heldForBlockedMailbox ? FulfilmentHold.BLOCKED_MAILBOX : null;
+    public Holds holds() {
+        return state().holds();
     }
 
-    /// Returns `TEST_PAYMENT`, `DISPUTE`, `CHARGEBACK` or null.
-    public @Nullable FulfilmentHold paymentHold() {
-        return state.paymentHold;
+    public Handover handover() {
+        return state().handover();
     }
 
-    public boolean isHeldForReview() {
-        return state.heldForReview;
+    // Shortcuts to what nearly every rule reads. Read any other field from its record.
+
+    public OrderId id() {
+        return placement().id();
     }
 
-    public boolean isHeldForBlockedMailbox() {
-        return state.heldForBlockedMailbox;
+    public CustomerId customerId() {
+        return placement().customerId();
     }
 
-    public boolean isHeldForWithdrawal() {
-        return state.heldForWithdrawal;
+    public Placement.Terms terms() {
+        return placement().terms();
     }
 
-    public boolean isShort() {
-        return state.isShort;
+    public OrderStatus status() {
+        return progress().status();
     }
 
-    /// Returns whether fulfilment and refunds are blocked because the order's records may be
-    /// inconsistent.
-    public boolean isInDoubt() {
-        return state.inDoubt;
+    public long version() {
+        return progress().version();
     }
 
-    /// Returns when the ballot winner was emailed; null before that, and for other orders.
-    public @Nullable Instant notifiedAt() {
-        return state.notifiedAt;
+    public Bill bill() {
+        return billing().bill();
     }
 
-    public @Nullable Instant deadlineCountsFrom() {
-        return state.deadlineCountsFrom;
+    public List<LineItem> lines() {
+        return bill().lines();
     }
 
-    public @Nullable OrderId replaces() {
-        return state.replaces;
+    public long total() {
+        return bill().total();
+    }
+
+    public @Nullable Fulfilment fulfilment() {
+        return handover().fulfilment();
     }
 
     /// A member of staff, with the name at that time.

@@ -2,25 +2,42 @@ package com.winemall.order.orders.core.order;
 
 import com.winemall.order.orders.core.Internal;
 import java.time.Instant;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Dirty tracking and versioning for one order in one transaction. Every change goes through it,
-/// and the version is incremented once for all changes stored together. Only a change after an
-/// event gets another version, because consumers deduplicate events by version. Not thread-safe.
+/// Holds and versions the state of one order in one transaction. Every change goes through it, and
+/// the version is incremented once for all changes stored together. Only a change after an event
+/// gets another version, because consumers deduplicate events by version. Not thread-safe.
 @Internal
 public final class OrderRevision {
 
     private static final int LOST_VERSIONS_MAX = 1_000;
 
-    private final OrderState state;
+    private final OrderState initial;
+    private OrderState state;
     private @Nullable Instant now;
     private boolean isChanged;
-    private boolean hasChangedDetails;
+
     private boolean needsNotification;
     private boolean hasUnpublishedVersion;
 
     OrderRevision(OrderState state) {
+        this.initial = state;
         this.state = state;
+    }
+
+    /// Returns the state with which the order was loaded or created.
+    OrderState initial() {
+        return initial;
+    }
+
+    OrderState state() {
+        return state;
+    }
+
+    /// Completes a new order, which has neither a batch nor an event yet.
+    void prepare(UnaryOperator<OrderState> edit) {
+        state = edit.apply(state);
     }
 
     /// Called by the batch that locked or placed the order.
@@ -36,39 +53,36 @@ public final class OrderRevision {
         return now;
     }
 
-    /// Returns the state for a [Change#VISIBLE] change.
-    OrderState edit() {
-        return edit(Change.VISIBLE);
+    /// Makes a [Change#VISIBLE] change.
+    void edit(UnaryOperator<OrderState> edit) {
+        edit(Change.VISIBLE, edit);
     }
 
-    OrderState edit(Change change) {
-        hasChangedDetails = true;
-        return editProgress(change);
-    }
-
-    /// Like [#edit(Change)], for the few fields that the steps of a payment change. Use it only for
-    /// those in `OrderRowMapper.PROGRESSED`, because the others may not be stored
-    /// (`OrderRowMapperTest`).
-    OrderState editProgress(Change change) {
+    void edit(Change change, UnaryOperator<OrderState> edit) {
         var time = now();
+        state = edit.apply(state);
         isChanged = true;
         if (change == Change.INTERNAL) {
-            return state;
+            return;
         }
         if (!hasUnpublishedVersion) {
-            state.version++;
+            addVersions(1);
             hasUnpublishedVersion = true;
         }
         if (change != Change.BY_AUDIT) {
-            state.updatedAt = time;
+            state = state.withProgress(state.progress().withUpdatedAt(time));
         }
         needsNotification |= change != Change.TRANSIENT;
-        return state;
+    }
+
+    private void addVersions(int count) {
+        var progress = state.progress();
+        state = state.withProgress(progress.withVersion(progress.version() + count));
     }
 
     /// Records a customer-visible change in a related row, such as a refund.
     public void touch() {
-        edit();
+        edit(it -> it);
     }
 
     /// Records that an event carries the current version.
@@ -78,16 +92,12 @@ public final class OrderRevision {
 
     /// Advances the version past any that a lost transaction may have published.
     public void skipLostVersions() {
-        edit().version += LOST_VERSIONS_MAX;
+        touch();
+        addVersions(LOST_VERSIONS_MAX);
     }
 
     public boolean isChanged() {
         return isChanged;
-    }
-
-    /// Returns whether the order has changed in any other way than by [#editProgress].
-    boolean hasChangedDetails() {
-        return hasChangedDetails;
     }
 
     /// Returns whether waiting requests and connected clients have to be notified.

@@ -4,6 +4,8 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.order.orders.core.pricing.LineItem;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -11,16 +13,35 @@ import org.jspecify.annotations.Nullable;
 /// How an order was placed. Only the customer can change, when a guest's order is claimed.
 ///
 /// @param waitUntil the backorder's expiry time
+/// @param replaces the order whose bottles this one replaces at no charge
+/// @param reinstates the lapsed order whose late money this one got. See `ReinstatementRules`
+/// @param claimedAt when an account claimed the order from a guest
+@RecordBuilder
 public record Placement(
-        OrderId id, CustomerId customerId, Terms terms, Instant at, Instant waitUntil) {
+        OrderId id,
+        CustomerId customerId,
+        Terms terms,
+        Instant at,
+        Instant waitUntil,
+        @Nullable OrderId replaces,
+        @Nullable OrderId reinstates,
+        @Nullable Instant claimedAt)
+        implements PlacementBuilder.With {
 
     public static Placement of(
             OrderId id, CustomerId customer, Terms terms, OrderTimes times, Instant now) {
-        return new Placement(id, customer, terms, now, now.plus(times.waitMax()));
+        return PlacementBuilder.builder()
+                .id(id)
+                .customerId(customer)
+                .terms(terms)
+                .at(now)
+                .waitUntil(now.plus(times.waitMax()))
+                .build();
     }
 
-    Placement withCustomer(CustomerId customer) {
-        return new Placement(id, customer, terms, at, waitUntil);
+    /// Returns the offer item whose allotment a line draws from, or null for general stock.
+    public @Nullable SaleId itemOf(LineItem line) {
+        return line.itemId() == null ? terms.saleId() : line.itemId();
     }
 
     /// Where an order comes from, and how it gets its stock.

@@ -117,6 +117,16 @@ public record Bill(List<LineItem> lines, long subtotal, long discount, long deli
         return Bottles.sum(lines, LineItem::bottles);
     }
 
+    /// Returns the units of all lines, in which a case counts once.
+    public int units() {
+        return lines.stream().mapToInt(LineItem::quantity).reduce(0, Math::addExact);
+    }
+
+    /// Returns the lines without those that were cancelled or refunded completely.
+    public List<LineItem> remainingLines() {
+        return lines.stream().filter(line -> line.quantity() > 0).toList();
+    }
+
     /// Returns whether any wine or goods are left.
     public boolean hasUnits() {
         return lines.stream().anyMatch(line -> line.quantity() > 0);

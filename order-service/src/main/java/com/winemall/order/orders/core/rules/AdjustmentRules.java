@@ -60,16 +60,16 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
             return new Outcome.Settled(order);
         }
         boolean isPaid = captured() != null;
-        if (isPaid && order.isInDoubt()) {
+        if (isPaid && order.holds().inDoubt()) {
             return notPossible(IN_DOUBT);
         }
         boolean isCustomer = cancellation.reason() == CancelReason.CUSTOMER_REQUEST;
         if (isCustomer
                 && Bottles.sum(split.remaining(), LineItem::bottles).count()
-                        < order.billing().minimumBottlesRemaining()) {
+                        < order.billing().minimumBottlesRemaining(order.terms())) {
             return notPossible(
                     "The offer has a minimum. Keep at least %d bottles, or cancel the whole order"
-                            .formatted(order.billing().minimumBottlesRemaining()));
+                            .formatted(order.billing().minimumBottlesRemaining(order.terms())));
         }
         if (isCustomer && leavesOnlyGoods(split)) {
             return notPossible(
@@ -94,7 +94,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
 
     /// Delivery is priced by bottles, so goods alone would ship free.
     private boolean leavesOnlyGoods(LineSplit split) {
-        return order.bottles().count() > 0
+        return order.bill().bottles().count() > 0
                 && Bottles.sum(split.remaining(), LineItem::bottles).count() == 0;
     }
 
@@ -249,7 +249,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
                     notPossible(
                             "The order is " + order.status() + " and has no payment to refund"));
         }
-        if (order.isInDoubt()) {
+        if (order.holds().inDoubt()) {
             return Optional.of(notPossible(IN_DOUBT));
         }
         return new DisputeRules(order, batch).blocksRefunds()
@@ -293,7 +293,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
             @Nullable String reason,
             @Nullable String message) {
         if (!split.removed().isEmpty()) {
-            order.handover().markContentsChanged();
+            order.dispatch().markContentsChanged();
         }
         billing().settleOthers(difference.before(), difference.after());
         billing().store(difference.after().member(order.id()));

@@ -59,14 +59,15 @@ record BillingRules(Order order, OrderBatch batch) {
         }
         var before = box();
         var member = before.member(order.id());
-        var units = order.remainingLines().stream().map(LineItem::toOrderLine).toList();
+        var units = order.bill().remainingLines().stream().map(LineItem::toOrderLine).toList();
         var after =
                 before.after(
                         isCustomersChoice
                                 ? member.without(units, units)
                                 : member.without(units, List.of()).with(member.bill().emptied()));
-        order.billing().setBasis(after.member(order.id()).basis());
-        order.billing().keepForBox(after.member(order.id()).bill().total());
+        order.changeBilling(billing -> billing.withBasis(after.member(order.id()).basis()));
+        order.changeBilling(
+                billing -> billing.withKeptForBox(after.member(order.id()).bill().total()));
         settleOthers(before, after);
     }
 
@@ -90,9 +91,9 @@ record BillingRules(Order order, OrderBatch batch) {
     }
 
     void store(BoxMember owed) {
-        order.billing().setBasis(owed.basis());
+        order.changeBilling(billing -> billing.withBasis(owed.basis()));
         if (order.status().isEnded()) {
-            order.billing().keepForBox(owed.bill().total());
+            order.changeBilling(billing -> billing.withKeptForBox(owed.bill().total()));
         } else {
             order.setBill(owed.bill());
         }
@@ -107,7 +108,7 @@ record BillingRules(Order order, OrderBatch batch) {
             if (order.status().isDispatched()
                     && amount == payment.refundableAmount()
                     && !order.billing().basis().keepsUnitsWithoutGoodwill()) {
-                order.billing().markRefunded();
+                order.changeBilling(billing -> billing.withRefunded(true));
             }
             batch.payments.put(payment.partlyRefunded(amount, batch.now));
             new RefundRules(order, batch).request(id.value(), amount);

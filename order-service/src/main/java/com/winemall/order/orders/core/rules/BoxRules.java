@@ -34,7 +34,7 @@ public record BoxRules(Order order, OrderBatch batch) {
     ///
     /// @param first another order of the same batch
     public Outcome addTo(Order first) {
-        if (order.handover().isAddedToBox() && first.id().equals(order.handover().boxId())) {
+        if (order.dispatch().isAddedToBox() && first.id().equals(order.handover().boxId())) {
             return new Outcome.Done(order);
         }
         if (order.status() != OrderStatus.NOTPAYED) {
@@ -64,10 +64,10 @@ public record BoxRules(Order order, OrderBatch batch) {
         }
         order.setDeliveryRate(offer.rateFor(order, destination));
         var vat = new VatRules(order, batch).rebookTo(destination);
-        order.handover().choose(destination, vat, 0);
+        order.dispatch().choose(destination, vat, 0);
 
-        order.handover().setBox(first.id());
-        first.handover().setBox(first.id());
+        order.dispatch().setBox(first.id());
+        first.dispatch().setBox(first.id());
         new BillingRules(order, batch).repriceBox();
         batch.publish(
                 new OrderAddedToBox(
@@ -83,8 +83,8 @@ public record BoxRules(Order order, OrderBatch batch) {
                 && first.status() == OrderStatus.PREPARING
                 && first.handover().inCellarSince() == null
                 && (first.hold() == null || first.hold() == FulfilmentHold.BLOCKED_MAILBOX)
-                && first.replaces() == null
-                && !first.handover().isAddedToBox()
+                && first.placement().replaces() == null
+                && !first.dispatch().isAddedToBox()
                 && batch.othersInBoxOf(first).size() + 1 < ORDERS_MAX;
     }
 
@@ -123,7 +123,7 @@ public record BoxRules(Order order, OrderBatch batch) {
         if (outcome instanceof Outcome.Done) {
             for (var other : others) {
                 var vat = new VatRules(other, batch).rebookTo(requested);
-                other.handover().changeAddress(requested, vat);
+                other.dispatch().changeAddress(requested, vat);
                 if (other.status() == OrderStatus.PREPARING) {
                     batch.publish(OrderEvents.addressChanged(other, byStaff, batch.settings));
                 }
@@ -188,7 +188,7 @@ public record BoxRules(Order order, OrderBatch batch) {
     public Outcome deliverOn(LocalDate day) {
         var zone = batch.settings.law().zone();
         var today = LocalDate.ofInstant(batch.now, zone);
-        if (day.isAfter(today) || day.isBefore(LocalDate.ofInstant(order.placedAt(), zone))) {
+        if (day.isAfter(today) || day.isBefore(LocalDate.ofInstant(order.placement().at(), zone))) {
             return new Outcome.ImpossibleDay();
         }
         var receivedAt = day.equals(today) ? batch.now : day.atStartOfDay(zone).toInstant();
@@ -204,7 +204,7 @@ public record BoxRules(Order order, OrderBatch batch) {
     boolean prevents(Order.Cancellation cancellation) {
         return cancellation.reason() == CancelReason.CUSTOMER_REQUEST
                 && order.status() == OrderStatus.PREPARING
-                && !order.handover().isAddedToBox()
+                && !order.dispatch().isAddedToBox()
                 && batch.othersInBoxOf(order).stream()
                         .anyMatch(it -> it.status().isPaid() || it.status() == OrderStatus.PAYING);
     }
@@ -214,7 +214,8 @@ public record BoxRules(Order order, OrderBatch batch) {
     /// again.
     void orderEnded() {
         boolean isFirstOrderCancelled =
-                !order.handover().isAddedToBox() && order.reason() == CancelReason.CUSTOMER_REQUEST;
+                !order.dispatch().isAddedToBox()
+                        && order.progress().reason() == CancelReason.CUSTOMER_REQUEST;
         if (order.handover().packedAt() == null && !isFirstOrderCancelled) {
             return;
         }
@@ -233,7 +234,7 @@ public record BoxRules(Order order, OrderBatch batch) {
 
     /// Returns the other orders that are in the same parcel as this one, or are to go into it.
     private List<Order> companions() {
-        return batch.othersInBoxOf(order).stream().filter(order.handover()::travelsWith).toList();
+        return batch.othersInBoxOf(order).stream().filter(order.dispatch()::travelsWith).toList();
     }
 
     private static Optional<Outcome> onHold(List<Order> others) {

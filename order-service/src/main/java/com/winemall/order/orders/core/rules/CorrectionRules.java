@@ -30,12 +30,12 @@ record CorrectionRules(Order order, OrderBatch batch) {
             reopen();
             return true;
         }
-        if (isUnderpaid() && !order.offline().isCorrected()) {
+        if (isUnderpaid() && !order.corrections().isCorrected()) {
             order.offline().setCorrected(true);
             book(Kind.CORRECTION, revenue());
         }
         new RefundRules(order, batch).setOff();
-        if (order.offline().isCorrected() && order.offline().moneyMissing() == 0) {
+        if (order.corrections().isCorrected() && order.offline().moneyMissing() == 0) {
             order.offline().setCorrected(false);
             book(Kind.PAYMENT, -revenue());
         }
@@ -94,7 +94,7 @@ record CorrectionRules(Order order, OrderBatch batch) {
                         ledger.withUsed(0)
                                 .withPendingPickup(pendingPickup)
                                 .withRequestedDeadline(
-                                        Objects.requireNonNull(order.paymentDueAt())));
+                                        Objects.requireNonNull(order.deadline().paymentDueAt())));
         boolean hasMoved = order.handover().addressChangedAt() != null;
         order.offline().reopen();
         if (hasMoved) {
@@ -109,7 +109,7 @@ record CorrectionRules(Order order, OrderBatch batch) {
     private Pickup pendingPickup() {
         var code =
                 Objects.requireNonNullElseGet(
-                        order.handover().code(),
+                        order.dispatch().code(),
                         () -> Pickup.codeOf(batch.ids.get().getLeastSignificantBits()));
         return new Pickup(Objects.requireNonNull(order.handover().storeId()), code, batch.now);
     }

@@ -36,7 +36,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
 
     /// Records when a ballot winner was emailed. Idempotent: only the first report counts.
     public void winnerNotified(Instant at) {
-        if (order.notifiedAt() == null) {
+        if (order.deadline().notifiedAt() == null) {
             order.markNotified(at);
             skipClosedDays();
             extendForWinnerEmail();
@@ -48,25 +48,26 @@ public record DeadlineRules(Order order, OrderBatch batch) {
     ///
     /// @return whether the deadline moves, which it does when product-service has replied
     boolean extendForWinnerEmail() {
-        if (order.origin() != OrderOrigin.BALLOT
+        if (order.terms().origin() != OrderOrigin.BALLOT
                 || order.status() != OrderStatus.NOTPAYED
                 || order.offlinePayment() != null) {
             return false;
         }
         var window =
                 Objects.requireNonNullElse(
-                        order.unattendedPaymentWindow(),
+                        order.terms().unattendedPaymentWindow(),
                         batch.settings.timesToPay().unattendedPaymentWindow());
         var from =
                 Collections.min(
                         List.of(
-                                Objects.requireNonNullElse(order.notifiedAt(), batch.now),
-                                order.placedAt().plus(EMAIL_DELAY_MAX)));
+                                Objects.requireNonNullElse(
+                                        order.deadline().notifiedAt(), batch.now),
+                                order.placement().at().plus(EMAIL_DELAY_MAX)));
         var end = QuietHours.deadline(from, window, batch.settings.law().zone());
         var later = batch.closedDays().forWindow(window).postpone(end, from);
         boolean moves =
                 later.isAfter(batch.now)
-                        && later.isAfter(Objects.requireNonNull(order.paymentDueAt()));
+                        && later.isAfter(Objects.requireNonNull(order.deadline().paymentDueAt()));
         if (moves) {
             new ExtensionRules(order, batch).grantAtLeast(later);
         }
@@ -90,11 +91,11 @@ public record DeadlineRules(Order order, OrderBatch batch) {
             extensions.grantAtLeast(extensions.latestDeadline());
             return true;
         }
-        var deadline = Objects.requireNonNull(order.paymentDueAt());
+        var deadline = Objects.requireNonNull(order.deadline().paymentDueAt());
         var later =
                 deadline.plusSeconds(
                         Math.clamp(
-                                Duration.between(order.placedAt(), deadline).toSeconds(),
+                                Duration.between(order.placement().at(), deadline).toSeconds(),
                                 TRANSFER_WAIT_MIN.toSeconds(),
                                 TRANSFER_WAIT_MAX.toSeconds()));
         if (!batch.hasUndecidedTransfer(order) || extensions.wasRejected(later)) {
@@ -121,13 +122,14 @@ public record DeadlineRules(Order order, OrderBatch batch) {
         if (!isReady && order.status() != OrderStatus.NOTPAYED) {
             return false;
         }
-        var since = Objects.requireNonNull(order.deadlineCountsFrom());
+        var since = Objects.requireNonNull(order.deadline().deadlineCountsFrom());
         var all = batch.closedDays();
         if (!all.lastEnd().isAfter(since)) {
             return false;
         }
         var deadline = deadline();
-        var closed = isReady ? all : all.forWindow(Duration.between(order.placedAt(), deadline));
+        var closed =
+                isReady ? all : all.forWindow(Duration.between(order.placement().at(), deadline));
         if (!closed.lastEnd().isAfter(since)) {
             return false;
         }
@@ -155,7 +157,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
     /// Returns whether the order has met a stop, and its stock is not held for the time that the
     /// customer is owed. Its expiry is then the shop's failure.
     boolean lacksExtensionAfterStop() {
-        if (!batch.closedDays().hasStopAfter(order.placedAt())) {
+        if (!batch.closedDays().hasStopAfter(order.placement().at())) {
             return false;
         }
         var last = batch.extensions.find(order);
@@ -171,7 +173,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
         if (!isReady && (order.status() != OrderStatus.NOTPAYED || order.isOverdue(batch.now))) {
             return new Outcome.WrongStatus(order);
         }
-        var currentDeadline = isReady ? deadline() : order.paymentDueAt();
+        var currentDeadline = isReady ? deadline() : order.deadline().paymentDueAt();
         if (later.equals(currentDeadline)) {
             return new Outcome.Extended(order);
         }
@@ -180,7 +182,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
             return new Outcome.OutOfRange(deadline(), latest);
         }
         moveTo(later);
-        return isReady || order.offline().isReopened()
+        return isReady || order.corrections().isReopened()
                 ? new Outcome.Extended(order)
                 : new Outcome.ReplyPending(order);
     }
@@ -255,7 +257,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
             new ExtensionRules(order, batch).grant(later);
             return;
         }
-        order.handover().makeReady(pickup().until(later));
+        order.dispatch().makeReady(pickup().until(later));
         // A store that was removed from the settings has no name or hours for the email.
         batch.settings
                 .fulfilment()

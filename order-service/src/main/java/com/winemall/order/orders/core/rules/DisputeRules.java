@@ -84,7 +84,7 @@ public record DisputeRules(Order order, OrderBatch batch) {
     /// payment hold has neither, which saves the query. The hold need not be `DISPUTE`, because a
     /// test order keeps `TEST_PAYMENT`.
     boolean isOpen() {
-        return order.paymentHold() != null && isUndecided();
+        return order.holds().paymentHold() != null && isUndecided();
     }
 
     /// Like [#isOpen], but ignores inquiries, during which the provider still accepts refunds.

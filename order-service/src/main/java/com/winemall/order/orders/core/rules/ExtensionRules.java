@@ -30,11 +30,11 @@ public record ExtensionRules(Order order, OrderBatch batch) {
     public Outcome request() {
         if (order.status() != OrderStatus.NOTPAYED
                 || order.isOverdue(batch.now)
-                || order.grace().endsAt() != null
+                || order.deadline().graceEndsAt() != null
                 || order.offlinePayment() != null) {
             return new Outcome.WrongStatus(order);
         }
-        if (order.saleId() != null) {
+        if (order.terms().saleId() != null) {
             return new Outcome.OthersWaiting(order);
         }
         var last = batch.extensions.find(order);
@@ -42,7 +42,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
             return new Outcome.LimitReached(order);
         }
         var later =
-                Objects.requireNonNull(order.paymentDueAt())
+                Objects.requireNonNull(order.deadline().paymentDueAt())
                         .plus(batch.settings.timesToPay().paymentWindow());
         requestHoldExtension(
                 last == null ? PaymentExtension.first(order.id(), later) : last.next(later), false);
@@ -72,7 +72,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
         var last = batch.extensions.find(order);
         return last != null && last.status() == PaymentExtension.Status.REQUESTED
                 ? last.paymentDueAt()
-                : Objects.requireNonNull(order.paymentDueAt());
+                : Objects.requireNonNull(order.deadline().paymentDueAt());
     }
 
     /// Returns whether product-service has rejected a stock hold until this deadline.
@@ -85,7 +85,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
 
     private void requestHoldExtension(PaymentExtension extension, boolean despiteBackorders) {
         batch.extensions.put(extension);
-        if (order.offline().isReopened()) {
+        if (order.corrections().isReopened()) {
             // Committed stock does not expire, so product-service has nothing to extend.
             applyReply(
                     new HoldExtended(
@@ -128,7 +128,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
             }
             case HoldNotExtended _ -> {
                 batch.extensions.put(request.reject());
-                if (request.paymentDueAt().equals(order.grace().endsAt())) {
+                if (request.paymentDueAt().equals(order.deadline().graceEndsAt())) {
                     order.grace().revoke();
                 }
                 // The new version wakes the HTTP request that is waiting for this reply.

@@ -30,7 +30,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
                 return new Outcome.ZoneIsFixed();
             }
             var vat = new VatRules(order, batch).rebookTo(requested);
-            order.handover().choose(requested, vat, order.bill().deliveryCost());
+            order.dispatch().choose(requested, vat, order.bill().deliveryCost());
             return new Outcome.Done(order);
         }
         if (order.status() != OrderStatus.NOTPAYED) {
@@ -44,14 +44,14 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         }
         boolean changesStore =
                 order.offline().paysAtPickup()
-                        && order.handover().code() != null
+                        && order.dispatch().code() != null
                         && !requested.equals(order.fulfilment());
         long deliveryCost = deliveryCostWith(requested);
         order.setDeliveryRate(settings().rateFor(order, requested));
         var vat = new VatRules(order, batch).rebookTo(requested);
-        order.handover().choose(requested, vat, deliveryCost);
-        order.billing()
-                .setBasis(order.billing().basis().withSent(settings().chargesDelivery(requested)));
+        order.dispatch().choose(requested, vat, deliveryCost);
+        order.changeBilling(billing ->
+                billing.withBasis(billing.basis().withSent(settings().chargesDelivery(requested))));
         if (changesStore) {
             new OfflinePaymentRules(order, batch).storeChanged();
         }
@@ -111,7 +111,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
             return new Outcome.ZoneIsFixed();
         }
         var vat = new VatRules(order, batch).rebookTo(requested);
-        order.handover().changeAddress(requested, vat);
+        order.dispatch().changeAddress(requested, vat);
         if (isPaid) {
             batch.publish(OrderEvents.addressChanged(order, byStaff, batch.settings));
         }
@@ -138,13 +138,13 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
             return rejection;
         }
         if (order.status() == OrderStatus.READY) {
-            order.handover().withdrawReadiness();
+            order.dispatch().withdrawReadiness();
         }
         var former = order.fulfilment();
-        order.handover().changeAddress(requested, new VatRules(order, batch).rebookTo(requested));
+        order.dispatch().changeAddress(requested, new VatRules(order, batch).rebookTo(requested));
         batch.publish(OrderEvents.addressChanged(order, true, batch.settings));
         if (requested.type() == Fulfilment.Type.PICKUP) {
-            order.handover().setSentToCellar(false);
+            order.dispatch().setSentToCellar(false);
             new BillingRules(order, batch).refundDelivery();
         } else {
             refundIfCheaper(former, requested);
@@ -205,7 +205,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
     }
 
     private boolean isBoxPaid() {
-        return order.status() == OrderStatus.PREPARING || order.handover().isAddedToBox();
+        return order.status() == OrderStatus.PREPARING || order.dispatch().isAddedToBox();
     }
 
     private List<Order> ordersInBox() {
@@ -215,7 +215,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
     private DeliveryChange deliveryChangeTo(Fulfilment requested) {
         var box = ordersInBox();
         var first =
-                box.stream().filter(it -> !it.handover().isAddedToBox()).findFirst().orElse(order);
+                box.stream().filter(it -> !it.dispatch().isAddedToBox()).findFirst().orElse(order);
         var bills = box.stream().filter(it -> !it.status().isEnded()).map(Order::bill).toList();
         var bottles = Bottles.sum(bills, Bill::bottles);
         long subtotal = bills.stream().mapToLong(Bill::subtotal).sum();

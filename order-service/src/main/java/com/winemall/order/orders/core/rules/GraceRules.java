@@ -23,7 +23,7 @@ record GraceRules(Order order, OrderBatch batch) {
                     Collections.min(List.of(batch.resendAt(), order.grace().payableUntil())));
             return true;
         }
-        return order.grace().isCustomerAtProvider() && lookUp();
+        return order.deadline().isCustomerAtProvider() && lookUp();
     }
 
     /// Starts the grace period as an ordinary extension, so that the stock hold and the saga follow

@@ -26,8 +26,8 @@ public record GuestRules(Order order, OrderBatch batch) {
     private boolean belongsWith(Order other) {
         var box = order.handover().boxId();
         return (box != null && box.equals(other.handover().boxId()))
-                || order.id().equals(other.replaces())
-                || other.id().equals(order.replaces());
+                || order.id().equals(other.placement().replaces())
+                || other.id().equals(order.placement().replaces());
     }
 
     /// Resends the order confirmation to the guest's corrected address, and invalidates the pick-up

@@ -12,27 +12,28 @@ public record HoldRules(Order order, OrderBatch batch) {
 
     /// Puts an order on hold for review that is paid and in the shop, or awaits an offline payment.
     public Outcome holdForReview() {
-        if (!order.isHeldForReview()
+        if (!order.holds().heldForReview()
                 && (order.status().isInShop() || order.offline().isAwaited())) {
-            change(() -> order.setHeldForReview(true));
+            change(() -> order.changeHolds(it -> it.withHeldForReview(true)));
         }
         return new Outcome.Done(order);
     }
 
     /// Puts an order on hold that can still leave the shop.
     public void holdForBlockedMailbox() {
-        if (!order.isHeldForBlockedMailbox()
+        if (!order.holds().heldForBlockedMailbox()
                 && !order.status().isEnded()
                 && !order.status().isDispatched()) {
-            change(() -> order.setHeldForBlockedMailbox(true));
+            change(() -> order.changeHolds(it -> it.withHeldForBlockedMailbox(true)));
         }
     }
 
     /// Ends the hold that staff see, if it waits for their decision. Every other hold stays.
     public Outcome endReview() {
         switch (order.hold()) {
-            case REVIEW -> change(() -> order.setHeldForReview(false));
-            case BLOCKED_MAILBOX -> change(() -> order.setHeldForBlockedMailbox(false));
+            case REVIEW -> change(() -> order.changeHolds(it -> it.withHeldForReview(false)));
+            case BLOCKED_MAILBOX ->
+                    change(() -> order.changeHolds(it -> it.withHeldForBlockedMailbox(false)));
             case WITHDRAWAL -> setHeldForWithdrawal(false);
             case null, default -> {}
         }
@@ -41,32 +42,35 @@ public record HoldRules(Order order, OrderBatch batch) {
 
     /// Starts or ends the hold [FulfilmentHold#SHORT].
     public void setShort(boolean isShort) {
-        if (order.isShort() != isShort) {
-            change(() -> order.setShort(isShort));
+        if (order.holds().isShort() != isShort) {
+            change(() -> order.changeHolds(it -> it.withIsShort(isShort)));
         }
     }
 
     /// Starts or ends the hold [FulfilmentHold#WITHDRAWAL].
     void setHeldForWithdrawal(boolean isHeld) {
-        if (order.isHeldForWithdrawal() != isHeld) {
-            change(() -> order.setHeldForWithdrawal(isHeld));
+        if (order.holds().heldForWithdrawal() != isHeld) {
+            change(() -> order.changeHolds(it -> it.withHeldForWithdrawal(isHeld)));
         }
     }
 
     /// Starts or ends the hold [FulfilmentHold#IN_DOUBT].
     public void setInDoubt(boolean inDoubt) {
-        if (order.isInDoubt() != inDoubt) {
+        if (order.holds().inDoubt() != inDoubt) {
             change(() -> order.setInDoubt(inDoubt));
         }
     }
 
-    /// Sets or clears [Order#paymentHold]. An order that was paid with a test payment always keeps
+    /// Sets or clears `Holds.paymentHold`. An order that was paid with a test payment always keeps
     /// that hold.
     ///
     /// @param hold the hold; null to clear it
     void setPaymentHold(@Nullable FulfilmentHold hold) {
-        var next = order.paymentHold() == FulfilmentHold.TEST_PAYMENT ? order.paymentHold() : hold;
-        change(() -> order.setPaymentHold(next));
+        var next =
+                order.holds().paymentHold() == FulfilmentHold.TEST_PAYMENT
+                        ? order.holds().paymentHold()
+                        : hold;
+        change(() -> order.changeHolds(it -> it.withPaymentHold(next)));
     }
 
     private void change(Runnable ofHold) {

@@ -154,8 +154,8 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
                         order.customerId(),
                         ledger().method(),
                         order.offline().amountToCover(),
-                        Objects.requireNonNull(order.paymentDueAt()),
-                        order.handover().code(),
+                        Objects.requireNonNull(order.deadline().paymentDueAt()),
+                        order.dispatch().code(),
                         store == null ? null : store.name(),
                         store == null ? null : store.address(),
                         store == null ? null : store.hours(),
@@ -256,7 +256,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     }
 
     private void endHoldIfDecided() {
-        if (order.paymentHold() == FulfilmentHold.DISPUTE) {
+        if (order.holds().paymentHold() == FulfilmentHold.DISPUTE) {
             new DisputeRules(order, batch).updateHold();
         }
     }
@@ -314,7 +314,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         if (order.isOverdue(batch.now)) {
             return false;
         }
-        var deadline = Objects.requireNonNull(order.paymentDueAt());
+        var deadline = Objects.requireNonNull(order.deadline().paymentDueAt());
         order.setDueAt(
                 order.offline().isCovered()
                         ? Collections.min(List.of(deadline, batch.resendAt()))

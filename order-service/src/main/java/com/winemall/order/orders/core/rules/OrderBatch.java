@@ -124,7 +124,7 @@ public final class OrderBatch {
 
     /// The order gets today's conditions, unless it reinstates one that had others.
     public void place(Order order) {
-        if (order.offline().reinstates() == null) {
+        if (order.placement().reinstates() == null) {
             order.setConditions(settings.conditions(order.fulfilment(), now));
         }
         add(order);
@@ -340,7 +340,7 @@ public final class OrderBatch {
 
     /// Records that all units this order does not keep have been restocked.
     void recordPartialRestock(Order order) {
-        order.billing().countUnitsKept();
+        order.countUnitsKept();
         partlyRestocked.add(order);
     }
 

@@ -28,7 +28,7 @@ record OrderCancellationRules(Order order, OrderBatch batch) {
             end(cancellation);
             return new CancellationOutcome.Done(order);
         }
-        if (order.status().awaitsSagaOutcome() && order.cancellation() == null) {
+        if (order.status().awaitsSagaOutcome() && order.progress().cancellation() == null) {
             order.requestCancellation(cancellation, batch.resendAt());
             batch.publish(OrderEvents.cancelRequested(order, cancellation));
             return new CancellationOutcome.Done(order);
@@ -42,7 +42,7 @@ record OrderCancellationRules(Order order, OrderBatch batch) {
     /// remains. An order with other wines is left unchanged while it is undecided, being paid, or
     /// paid and in doubt, so the caller must retry.
     void cancelWines(List<ProductId> wines, Order.Cancellation cancellation) {
-        var remaining = order.remainingLines();
+        var remaining = order.bill().remainingLines();
         var lines =
                 remaining.stream()
                         .filter(it -> wines.contains(it.productId()))

@@ -41,9 +41,9 @@ final class OrderEvents {
         var times = settings.timesToPay();
         var unattendedPaymentWindow =
                 Objects.requireNonNullElse(
-                        order.unattendedPaymentWindow(), times.unattendedPaymentWindow());
+                        order.terms().unattendedPaymentWindow(), times.unattendedPaymentWindow());
         var rate = order.conditions().delivery();
-        boolean isFree = order.replaces() != null;
+        boolean isFree = order.placement().replaces() != null;
         boolean isCharged =
                 !isFree
                         && settings.fulfilment().chargesDelivery(order.fulfilment())
@@ -55,17 +55,21 @@ final class OrderEvents {
                 order.lines().stream().map(line -> line(order, line, isFree)).toList(),
                 order.checkout().promoCode(),
                 order.checkout().mailboxHash(),
-                order.whenOutOfStock(),
-                order.saleId(),
-                order.origin().isUnattended() ? unattendedPaymentWindow : times.paymentWindow(),
+                order.terms().whenOutOfStock(),
+                order.terms().saleId(),
+                order.terms().origin().isUnattended()
+                        ? unattendedPaymentWindow
+                        : times.paymentWindow(),
                 unattendedPaymentWindow,
-                order.waitUntil(),
-                order.placedAt(),
+                order.placement().waitUntil(),
+                order.placement().at(),
                 isCharged ? rate : null,
                 settings.law().zone().getId(),
-                order.origin() == OrderOrigin.BALLOT ? Boolean.TRUE : null,
+                order.terms().origin() == OrderOrigin.BALLOT ? Boolean.TRUE : null,
                 order.checkout().priceRequest(),
-                order.offline().reinstates() == null ? null : order.billing().basis().priceTerms());
+                order.placement().reinstates() == null
+                        ? null
+                        : order.billing().basis().priceTerms());
     }
 
     private static OrderLine line(Order order, LineItem line, boolean isFree) {
@@ -73,22 +77,24 @@ final class OrderEvents {
                 line.productId(),
                 line.quantity(),
                 line.unitPrice() == 0 && !isFree ? null : Long.valueOf(line.unitPrice()),
-                Objects.equals(line.itemId(), order.saleId()) ? null : line.itemId());
+                Objects.equals(line.itemId(), order.terms().saleId()) ? null : line.itemId());
     }
 
     /// Requests compensation of an ended order. A reopened order's saga no longer has a deadline,
     /// so it gets a cancellation request.
     static OrderEvent ended(Order order, @Nullable String note) {
-        var cancellation = order.cancellation();
-        return order.status() == OrderStatus.TIMEOUT && !order.offline().isReopened()
+        var cancellation = order.progress().cancellation();
+        return order.status() == OrderStatus.TIMEOUT && !order.corrections().isReopened()
                 ? new PaymentTimedOut(
-                        order.id(), order.version(), Objects.requireNonNull(order.paymentDueAt()))
+                        order.id(),
+                        order.version(),
+                        Objects.requireNonNull(order.deadline().paymentDueAt()))
                 : cancelRequested(
                         order,
-                        cancellation != null && cancellation.reason() == order.reason()
+                        cancellation != null && cancellation.reason() == order.progress().reason()
                                 ? cancellation
                                 : new Order.Cancellation(
-                                        Objects.requireNonNull(order.reason()), note));
+                                        Objects.requireNonNull(order.progress().reason()), note));
     }
 
     static OrderEvent cancelRequested(Order order, Order.Cancellation cancellation) {
@@ -102,13 +108,13 @@ final class OrderEvents {
                 order.version(),
                 cancellation.reason(),
                 cancellation.note(),
-                order.updatedAt(),
+                order.progress().updatedAt(),
                 writtenOff.isEmpty() ? null : writtenOff,
                 cancellation.message());
     }
 
     static OrderEvent authorized(Order order) {
-        return new PaymentAuthorized(order.id(), order.version(), order.updatedAt());
+        return new PaymentAuthorized(order.id(), order.version(), order.progress().updatedAt());
     }
 
     /// Names the country unless it is the shop's own.
@@ -140,7 +146,7 @@ final class OrderEvents {
                         fulfilment != null && fulfilment.type() == Fulfilment.Type.DELIVERY,
                         order.checkout().termsVersion(),
                         deliveryAddress(order, settings),
-                        order.replaces(),
+                        order.placement().replaces(),
                         order.conditions().withdrawalDays(),
                         order.conditions().vatIn(order.total()),
                         savings(order, order.bill()),
@@ -149,11 +155,11 @@ final class OrderEvents {
                 order.id(),
                 order.version(),
                 order.customerId(),
-                order.units(),
+                order.bill().units(),
                 order.total(),
-                order.updatedAt(),
+                order.progress().updatedAt(),
                 purchase,
-                order.offline().isReopened() ? Boolean.TRUE : null);
+                order.corrections().isReopened() ? Boolean.TRUE : null);
     }
 
     /// @param order the order, which may be newer than the adjustment
@@ -174,7 +180,7 @@ final class OrderEvents {
                 priced(adjustment.removed()),
                 remainingLines,
                 order.total(),
-                order.updatedAt(),
+                order.progress().updatedAt(),
                 ifPositive(adjustment.repriced()),
                 order.billing().basis().promoCodeLapsed(),
                 adjustment.repricing());
@@ -188,7 +194,7 @@ final class OrderEvents {
             @Nullable Adjustment adjustment,
             boolean inFull) {
         boolean isEnded = order.status().isEnded();
-        var ofOrder = isEnded ? order.remainingLines() : List.<LineItem>of();
+        var ofOrder = isEnded ? order.bill().remainingLines() : List.<LineItem>of();
         long deliveryForBox =
                 Math.max(0, order.billing().keptForBox() - order.bill().deliveryCost());
         return new OrderRefunded(
@@ -224,7 +230,7 @@ final class OrderEvents {
 
     /// Returns the remaining lines for an email, in which a mixed case is one item.
     static List<PricedLine> items(Order order) {
-        return items(order, order.remainingLines());
+        return items(order, order.bill().remainingLines());
     }
 
     static List<PricedLine> items(Order order, List<LineItem> lines) {
@@ -256,7 +262,7 @@ final class OrderEvents {
                 refund.amount(),
                 Objects.requireNonNull(refund.error()),
                 wasConfirmed,
-                order.updatedAt());
+                order.progress().updatedAt());
     }
 
     static OrderEvent disputed(Order order, Dispute dispute) {
@@ -266,13 +272,17 @@ final class OrderEvents {
                 dispute.amount(),
                 dispute.reason(),
                 dispute.respondBy(),
-                order.updatedAt(),
+                order.progress().updatedAt(),
                 dispute.refundable());
     }
 
     static OrderEvent chargedBack(Order order, Dispute dispute, boolean inFull) {
         return new OrderEvent.PaymentChargedBack(
-                order.id(), order.version(), dispute.amount(), inFull, order.updatedAt());
+                order.id(),
+                order.version(),
+                dispute.amount(),
+                inFull,
+                order.progress().updatedAt());
     }
 
     static OrderEvent addressChanged(Order order, boolean byStaff, OrderSettings settings) {
@@ -282,7 +292,7 @@ final class OrderEvents {
                 order.version(),
                 order.customerId(),
                 byStaff,
-                order.updatedAt(),
+                order.progress().updatedAt(),
                 store == null
                         ? Objects.requireNonNull(deliveryAddress(order, settings))
                         : store.address().en(),
@@ -297,7 +307,7 @@ final class OrderEvents {
                 order.version(),
                 order.customerId(),
                 shipment.carrier(),
-                order.updatedAt(),
+                order.progress().updatedAt(),
                 corrected,
                 shipment.parcels(),
                 items(order));
@@ -315,7 +325,7 @@ final class OrderEvents {
                 store.address(),
                 store.hours(),
                 pickup.collectBy(),
-                order.updatedAt(),
+                order.progress().updatedAt(),
                 extended);
     }
 }

@@ -21,11 +21,14 @@ record PaymentRequest(PaymentMethod method, long amount, @Nullable Instant deadl
                     : null;
         }
         if (offline == null) {
-            return new PaymentRequest(PaymentMethod.PROVIDER, order.total(), order.paymentDueAt());
+            return new PaymentRequest(
+                    PaymentMethod.PROVIDER, order.total(), order.deadline().paymentDueAt());
         }
         return order.offline().awaitsLongerHold()
                 ? null
                 : new PaymentRequest(
-                        offline.method(), order.offline().amountToCover(), order.paymentDueAt());
+                        offline.method(),
+                        order.offline().amountToCover(),
+                        order.deadline().paymentDueAt());
     }
 }

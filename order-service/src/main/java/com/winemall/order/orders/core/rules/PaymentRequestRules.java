@@ -30,12 +30,13 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
     void reviseIfChanged(@Nullable PaymentRequest before) {
         var request = PaymentRequest.of(order);
         // The saga's outcome is the first request.
-        if (request == null || order.statusBefore().awaitsSagaOutcome()) {
+        if (request == null || order.stateBefore().progress().status().awaitsSagaOutcome()) {
             return;
         }
         var lastSent = afterChoice(before);
         // An order that has just been covered gets its contract instead.
-        boolean isCovered = request.amount() == 0 && !order.statusBefore().isPaid();
+        boolean isCovered =
+                request.amount() == 0 && !order.stateBefore().progress().status().isPaid();
         if (!request.equals(lastSent)
                 && !isCovered
                 && !isShortExtension(lastSent, request)
@@ -85,7 +86,7 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
                         request.method(),
                         request.amount(),
                         request.deadline(),
-                        order.offline().paysAtPickup() ? order.handover().code() : null,
+                        order.offline().paysAtPickup() ? order.dispatch().code() : null,
                         newAccount,
                         batch.now,
                         OrderEvents.items(order),

@@ -89,7 +89,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
                         order.id(),
                         order.version(),
                         batch.now,
-                        Objects.requireNonNull(order.paymentDueAt())));
+                        Objects.requireNonNull(order.deadline().paymentDueAt())));
         return Optional.empty();
     }
 
@@ -367,7 +367,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// A customer who was on the provider's page at the deadline may retry, even if the polling job
     /// is late.
     private void declined(Payment payment, String reason) {
-        if (order.grace().isCustomerAtProvider()) {
+        if (order.deadline().isCustomerAtProvider()) {
             new GraceRules(order, batch).startIfOverdue();
         }
         order.grace().setCustomerAtProvider(false);
@@ -424,9 +424,9 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// closes the intent, so the provider rejects a late authorisation.
     void voidOrRefund(@Nullable String error) {
         // An order that never had a payment deadline has no payment, so the query is skipped.
-        var payment = order.paymentDueAt() == null ? null : batch.payments.find(order);
+        var payment = order.deadline().paymentDueAt() == null ? null : batch.payments.find(order);
         if (payment == null) {
-            if (order.grace().isCustomerAtProvider()) {
+            if (order.deadline().isCustomerAtProvider()) {
                 // The provider's pop-up may have charged the customer, and its webhook may be lost.
                 requestStep(
                         Payment.unsolicited(

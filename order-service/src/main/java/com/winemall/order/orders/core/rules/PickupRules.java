@@ -43,11 +43,11 @@ public record PickupRules(Order order, OrderBatch batch) {
         if (store == null) {
             return new Outcome.UnknownStore();
         }
-        order.handover()
+        order.dispatch()
                 .makeReady(
                         new Pickup(
                                 store.id(),
-                                Objects.requireNonNullElse(order.handover().code(), code),
+                                Objects.requireNonNullElse(order.dispatch().code(), code),
                                 new DeadlineRules(order, batch).startTimeToCollect()));
         return done(OrderEvents.ready(order, store, false));
     }
@@ -76,7 +76,7 @@ public record PickupRules(Order order, OrderBatch batch) {
     void replaceCode(String code) {
         var pickup = order.handover().pickup();
         if (order.status() == OrderStatus.READY && pickup != null) {
-            order.handover().setPickup(new Pickup(pickup.storeId(), code, pickup.collectBy()));
+            order.dispatch().setPickup(new Pickup(pickup.storeId(), code, pickup.collectBy()));
             order.revision().touch();
             settings()
                     .storeEvenIfRemoved(pickup.storeId())
@@ -89,7 +89,7 @@ public record PickupRules(Order order, OrderBatch batch) {
         if (order.status() != OrderStatus.READY) {
             return new Outcome.WrongStatus(order);
         }
-        order.handover().withdrawReadiness();
+        order.dispatch().withdrawReadiness();
         return done(
                 new ReadinessUndone(order.id(), order.version(), order.customerId(), batch.now));
     }
@@ -97,7 +97,7 @@ public record PickupRules(Order order, OrderBatch batch) {
     /// @param code null if the customer has only an identity document, which the order records
     /// @param staffId the ID of the staff member who checked the customer's identity document
     public Outcome collect(@Nullable String code, CustomerId staffId, String staffName) {
-        var pickup = order.handover().openPickup();
+        var pickup = order.dispatch().openPickup();
         if (!order.status().isInShop() || pickup == null) {
             return new Outcome.WrongStatus(order);
         }
@@ -106,7 +106,7 @@ public record PickupRules(Order order, OrderBatch batch) {
         if (rejection != null) {
             return rejection;
         }
-        order.handover()
+        order.dispatch()
                 .collect(
                         pickup.collected(
                                 new Pickup.Collection(
@@ -117,7 +117,7 @@ public record PickupRules(Order order, OrderBatch batch) {
     /// Returns what prevents the hand-over apart from missing money, or null if nothing does. A
     /// wrong code is counted.
     @Nullable Outcome checkAtPickup(@Nullable String code) {
-        var pickup = order.handover().openPickup();
+        var pickup = order.dispatch().openPickup();
         if (pickup == null || order.isOverdue(batch.now)) {
             return new Outcome.WrongStatus(order);
         }
@@ -128,7 +128,7 @@ public record PickupRules(Order order, OrderBatch batch) {
         if (rejection != null) {
             return rejection;
         }
-        if (order.isInDoubt()) {
+        if (order.holds().inDoubt()) {
             return new Outcome.OnHold(FulfilmentHold.IN_DOUBT);
         }
         if (code == null) {
@@ -139,7 +139,7 @@ public record PickupRules(Order order, OrderBatch batch) {
             return new Outcome.TooManyWrongCodes(pause);
         }
         if (!pickup.code().equals(code)) {
-            order.handover().setPickup(pickup.afterWrongCode(batch.now));
+            order.dispatch().setPickup(pickup.afterWrongCode(batch.now));
             return new Outcome.WrongCode();
         }
         return null;

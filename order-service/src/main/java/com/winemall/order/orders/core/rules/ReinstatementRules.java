@@ -42,7 +42,7 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
             Order.Staff by,
             Duration within,
             Map<ProductId, Integer> available) {
-        var successorId = order.offline().reinstatedAs();
+        var successorId = order.corrections().reinstatedAs();
         if (successorId != null) {
             return handleRetry(successorId, latePayment);
         }
@@ -61,7 +61,7 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
         if (ledger.received() <= 0 || ledger.received() < order.total()) {
             return new Outcome.NotPossible(order, "The money does not cover the order");
         }
-        for (var line : order.remainingLines()) {
+        for (var line : order.bill().remainingLines()) {
             var units = available.get(line.productId());
             if (units == null) {
                 return new Outcome.NotPossible(
@@ -113,7 +113,7 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
                         WhenOutOfStock.CANCEL,
                         null,
                         new DeadlineRules(order, batch).windowFor(ledger.method(), within),
-                        order.billing().minimumBottlesRemaining());
+                        order.billing().minimumBottlesRemaining(order.terms()));
         var id = new OrderId(batch.ids.get());
         var placement = Placement.of(id, order.customerId(), terms, times, batch.now);
         return order.successor(placement, checkout, ledger, times);
@@ -135,14 +135,15 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
                 || !(order.status() == OrderStatus.TIMEOUT || order.wasRejected())) {
             return "Only an order that has lapsed while it waited for a transfer or a pick-up can be reinstated";
         }
-        var endedAt = Objects.requireNonNullElse(order.paymentDueAt(), order.placedAt());
+        var endedAt =
+                Objects.requireNonNullElse(order.deadline().paymentDueAt(), order.placement().at());
         if (batch.now.isAfter(endedAt.plus(LATE_MAX))) {
             return "The order lapsed more than %d days ago".formatted(LATE_MAX.toDays());
         }
-        if (order.dueAt() != null) {
+        if (order.progress().dueAt() != null) {
             return "Its bottles and its coupon are not released yet. Try again in a moment";
         }
-        return order.holdInAnyStatus() != null || order.isInDoubt()
+        return order.holds().inAnyStatus() != null || order.holds().inDoubt()
                 ? "The order is on hold for a review or a finding of the audit"
                 : null;
     }
@@ -151,7 +152,7 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
     private @Nullable PromoCode coupon() {
         boolean counts =
                 order.wasRejected()
-                        ? order.reason() != CancelReason.PROMO_CODE_REJECTED
+                        ? order.progress().reason() != CancelReason.PROMO_CODE_REJECTED
                         : order.bill().discount()
                                 > order.bill().lines().stream().mapToLong(LineItem::saving).sum();
         return counts ? order.checkout().promoCode() : null;

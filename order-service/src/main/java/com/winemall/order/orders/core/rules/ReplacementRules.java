@@ -25,7 +25,7 @@ public record ReplacementRules(Order order, OrderBatch batch) {
     /// @param unclaimed the units of each wine that no order, backorder or sale claims, as far as
     ///   they are known
     public Outcome place(List<OrderLine> lines, Order.Staff by, Map<ProductId, Integer> unclaimed) {
-        if (order.replaces() != null) {
+        if (order.placement().replaces() != null) {
             return new Outcome.NotPossible(
                     order,
                     "This order is a replacement. Replace the bottles of the first order again");
@@ -83,7 +83,7 @@ public record ReplacementRules(Order order, OrderBatch batch) {
     /// Returns whether this is a replacement that must not ship, because the original bottles were
     /// refunded or the payment is disputed or charged back.
     boolean isNoLongerPaidFor() {
-        var id = order.replaces();
+        var id = order.placement().replaces();
         if (id == null) {
             return false;
         }
@@ -102,7 +102,7 @@ public record ReplacementRules(Order order, OrderBatch batch) {
     }
 
     private static Stream<OrderLine> unitsOf(Order order) {
-        return order.remainingLines().stream().map(LineItem::toOrderLine);
+        return order.bill().remainingLines().stream().map(LineItem::toOrderLine);
     }
 
     public sealed interface Outcome {

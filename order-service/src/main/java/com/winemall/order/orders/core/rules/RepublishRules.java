@@ -36,7 +36,7 @@ public record RepublishRules(Order order, OrderBatch batch) {
             var paidAt = Objects.requireNonNullElse(payment.capturedAt(), payment.updatedAt());
             events.add(new Republished("ORDER_PAID", paidAt, paid(payment, paidAt)));
         }
-        var claimedAt = order.claimedAt();
+        var claimedAt = order.placement().claimedAt();
         if (claimedAt != null) {
             events.add(
                     new Republished(
@@ -92,7 +92,7 @@ public record RepublishRules(Order order, OrderBatch batch) {
     /// Only the present step is republished, because an earlier pick-up code or tracking number is
     /// of no use.
     private void addFulfilment(List<Republished> events) {
-        var at = order.updatedAt();
+        var at = order.progress().updatedAt();
         switch (order.status()) {
             case READY -> {
                 var pickup = Objects.requireNonNull(order.handover().pickup());

@@ -23,7 +23,7 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
     /// @throws IllegalStateException if stock was committed for an order whose payment has not
     ///   started
     void apply(OrderOutcome outcome) {
-        boolean isNew = outcome.version() > order.sagaVersion();
+        boolean isNew = outcome.version() > order.progress().sagaVersion();
         boolean isAwaited = isNew && order.status().awaitsSagaOutcome();
         if (isNew) {
             batch.ordersWithEvent.add(order.id());
@@ -33,9 +33,9 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
             case OrderCompleted completed when isAwaited -> completed(completed);
             // An order is reopened when staff void its offline payment. The saga replies to its
             // next payment with the same outcome.
-            case OrderStockCommitted committed when order.offline().isReopened() -> {
+            case OrderStockCommitted committed when order.corrections().isReopened() -> {
                 if (order.status() == OrderStatus.PAYING
-                        && committed.version() >= order.sagaVersion()) {
+                        && committed.version() >= order.progress().sagaVersion()) {
                     stockCommitted(committed);
                 }
             }
@@ -50,7 +50,7 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
 
     private void backordered(OrderBackordered awaiting) {
         order.outcomeApplied(awaiting.version());
-        if (order.cancellation() == null) {
+        if (order.progress().cancellation() == null) {
             var resendAt = batch.now.plus(batch.settings.times().backorderTimeout());
             order.backorder(awaiting.position(), resendAt);
         }
@@ -60,23 +60,23 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
         order.outcomeApplied(completed.version());
         var bill = order.bill().priced(completed);
         // Later cancellations and refunds reprice the order under these conditions.
-        order.billing()
-                .setBasis(
+        order.changeBilling(billing ->
+                billing.withBasis(
                         BillingBasis.of(
                                         Objects.requireNonNullElse(
                                                 completed.promoCodeMinimum(), 0L),
                                         qualifiesForFreeDelivery(bill))
-                                .withPriceTerms(completed.priceTerms()));
+                                .withPriceTerms(completed.priceTerms())));
         order.price(bill);
         // A pending cancellation keeps its retry time. If every outcome postponed it, the request
         // might never be resent.
-        if (order.cancellation() == null) {
+        if (order.progress().cancellation() == null) {
             // A backorder may have waited for months, and its page shows the VAT.
             new VatRules(order, batch).applyCurrentRate();
             order.requestPayment(completed.paymentDueAt());
             if (order.total() == 0) {
                 new PaymentRules(order, batch).startWithoutCard();
-            } else if (order.offline().reinstates() != null) {
+            } else if (order.placement().reinstates() != null) {
                 // This order replaces an expired one, whose bank transfer arrived late.
                 new OfflinePaymentRules(order, batch).reinstated();
             }
@@ -84,7 +84,7 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
     }
 
     private boolean qualifiesForFreeDelivery(Bill bill) {
-        return order.replaces() == null
+        return order.placement().replaces() == null
                 && batch.settings.fulfilment().chargesDelivery(order.fulfilment())
                 && order.conditions().delivery().costOf(bill.bottles(), bill.subtotal()) == 0;
     }

@@ -24,7 +24,7 @@ public record ShippingRules(Order order, OrderBatch batch) {
         if (order.status().isInShop()
                 && order.hold() == null
                 && order.handover().contentsChangedAt() != null) {
-            order.handover().markContentsChecked();
+            order.dispatch().markContentsChecked();
             if (order.fulfilment() == null || !canBeSent()) {
                 return new Outcome.Done(order);
             }
@@ -42,14 +42,14 @@ public record ShippingRules(Order order, OrderBatch batch) {
             return new Outcome.NoAddress();
         }
         if (order.handover().packedAt() == null) {
-            order.handover().setPacked(true);
+            order.dispatch().setPacked(true);
         }
         return new Outcome.Done(order);
     }
 
     void sendToCellar() {
-        if (order.handover().awaitsCellar()) {
-            order.handover().setSentToCellar(true);
+        if (order.dispatch().awaitsCellar()) {
+            order.dispatch().setSentToCellar(true);
         }
     }
 
@@ -57,7 +57,7 @@ public record ShippingRules(Order order, OrderBatch batch) {
     Outcome takeBackFromCellar() {
         var outcome = unpack();
         if (outcome instanceof Outcome.Done && order.handover().sentToCellarAt() != null) {
-            order.handover().setSentToCellar(false);
+            order.dispatch().setSentToCellar(false);
         }
         return outcome;
     }
@@ -67,7 +67,7 @@ public record ShippingRules(Order order, OrderBatch batch) {
             return new Outcome.WrongStatus(order);
         }
         if (order.handover().packedAt() != null) {
-            order.handover().setPacked(false);
+            order.dispatch().setPacked(false);
         }
         return new Outcome.Done(order);
     }
@@ -99,7 +99,7 @@ public record ShippingRules(Order order, OrderBatch batch) {
         if (order.isRefunded()) {
             return new Outcome.Refunded();
         }
-        order.handover().ship(shipment);
+        order.dispatch().ship(shipment);
         return done(
                 OrderEvents.shipped(order, shipment, before != null && !shipment.includes(before)));
     }
@@ -113,7 +113,7 @@ public record ShippingRules(Order order, OrderBatch batch) {
             return new Outcome.Refunded();
         }
 
-        order.handover().withdrawShipment();
+        order.dispatch().withdrawShipment();
         new WithdrawalRules(order, batch).shipmentWithdrawn();
         return done(new ShipmentUndone(order.id(), order.version(), order.customerId(), batch.now));
     }
@@ -126,7 +126,7 @@ public record ShippingRules(Order order, OrderBatch batch) {
         if (order.status() != OrderStatus.SHIPPING) {
             return new Outcome.WrongStatus(order);
         }
-        order.handover().deliver(receivedAt);
+        order.dispatch().deliver(receivedAt);
         return done(new OrderDelivered(order.id(), order.version(), order.customerId(), batch.now));
     }
 
@@ -136,12 +136,12 @@ public record ShippingRules(Order order, OrderBatch batch) {
             return new Outcome.WrongStatus(order);
         }
         var receivedAt = Objects.requireNonNull(order.handover().receivedAt());
-        order.handover().withdrawDelivery();
+        order.dispatch().withdrawDelivery();
         // The parcel may still be in the shop, with units that were refunded since.
         if (batch.adjustments.of(order).stream()
                 .anyMatch(
                         it -> !it.removed().isEmpty() && !it.requestedAt().isBefore(receivedAt))) {
-            order.handover().markContentsChanged();
+            order.dispatch().markContentsChanged();
         }
         return done(new DeliveryUndone(order.id(), order.version(), order.customerId(), batch.now));
     }

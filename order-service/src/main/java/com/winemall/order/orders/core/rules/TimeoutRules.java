@@ -60,7 +60,7 @@ record TimeoutRules(Order order, OrderBatch batch) {
 
     private void resendPlacement() {
         resend(OrderEvents.placed(order, batch.settings));
-        var cancellation = order.cancellation();
+        var cancellation = order.progress().cancellation();
         if (cancellation != null) {
             resend(OrderEvents.cancelRequested(order, cancellation));
         } else if (order.status() == OrderStatus.BACKORDERED) {

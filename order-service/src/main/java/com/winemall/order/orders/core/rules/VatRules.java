@@ -31,7 +31,7 @@ record VatRules(Order order, OrderBatch batch) {
         var current = batch.settings.vatRateAt(destination, dayOfPayment(batch.now));
         var rate = isZoneGone ? retainedRate(destination, current) : current;
         if (!rate.equals(former)) {
-            order.handover().setVat(rate);
+            order.dispatch().setVat(rate);
         }
     }
 

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public record WithdrawalRules(Order order, OrderBatch batch) {
 
     public Outcome request(ProductId product, int quantity, WithdrawalReason stated) {
-        if (order.replaces() != null) {
+        if (order.placement().replaces() != null) {
             return new Outcome.NotPossible(
                     "This order is a replacement. Return the wine under the order that it replaces");
         }
@@ -283,7 +283,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
     }
 
     private void releaseHoldIfSettled() {
-        if (order.isHeldForWithdrawal() && requested().isEmpty()) {
+        if (order.holds().heldForWithdrawal() && requested().isEmpty()) {
             new HoldRules(order, batch).setHeldForWithdrawal(false);
         }
     }

@@ -26,7 +26,7 @@ class OrderRevisionTest {
         });
 
         assertThat(it.order)
-                .extracting(Order::version, Order::updatedAt)
+                .extracting(Order::version, each -> each.progress().updatedAt())
                 .containsExactly(3L, it.now);
         assertThat(it.event(OrderEvent.class).version()).isEqualTo(3);
     }
@@ -54,32 +54,14 @@ class OrderRevisionTest {
     }
 
     @Test
-    void the_steps_of_a_payment_change_no_details() {
-        var steps =
-                List.of(
-                        anOrder().paying(),
-                        anOrder().authorized(),
-                        anOrder().authorized().committed(),
-                        anOrder().paid());
-
-        assertThat(steps)
-                .extracting(it -> it.order.revision())
-                .allMatch(OrderRevision::isChanged)
-                .noneMatch(OrderRevision::hasChangedDetails);
-    }
-
-    @Test
-    void a_change_of_the_status_does_not_hide_one_of_the_details() {
-        assertThat(anOrder().paymentRequested().order.revision().hasChangedDetails()).isTrue();
-    }
-
-    @Test
     void a_doubt_is_announced_and_keeps_the_time_of_the_last_change() {
         var it = anOrder().paymentRequested().at(NOON.plusSeconds(1));
 
         it.then(locked -> locked.holds().setInDoubt(true));
 
-        assertThat(it.order).extracting(Order::version, Order::updatedAt).containsExactly(3L, NOON);
+        assertThat(it.order)
+                .extracting(Order::version, each -> each.progress().updatedAt())
+                .containsExactly(3L, NOON);
         assertThat(it.batch.ordersToNotifyAbout()).containsExactly(it.order);
     }
 

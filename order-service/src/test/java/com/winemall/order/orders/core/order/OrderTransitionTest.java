@@ -31,7 +31,7 @@ class OrderTransitionTest {
 
         assertThatIllegalStateException()
                 .isThrownBy(
-                        () -> it.then(locked -> locked.order().handover().ship(StoredOrder.PARCEL)))
+                        () -> it.then(locked -> locked.order().dispatch().ship(StoredOrder.PARCEL)))
                 .withMessage("SHIP is not allowed for order %s in status NOTPAYED", StoredOrder.ID);
     }
 

@@ -64,7 +64,7 @@ class AdjustmentRulesTest {
 
         assertThat(it.event(OrderAdjusted.class).remaining())
                 .containsExactly(new AdjustedLine(ALMAVIVA, 2, 0), new AdjustedLine(BAROLO, 0, 0));
-        assertThat(it.order.remainingLines()).hasSize(1);
+        assertThat(it.order.bill().remainingLines()).hasSize(1);
         assertThat(it.refunds).isEmpty();
         assertThat(cancel(it, THE_BAROLO)).isInstanceOf(Outcome.Settled.class);
         assertThat(it.paying().payment.amount()).isEqualTo(59_250);
@@ -108,8 +108,8 @@ class AdjustmentRulesTest {
 
         it.change(locked -> locked.adjustments().cancel(List.of(THE_BAROLO), StoredOrder.BY_STAFF));
 
-        assertThat(it.order.units()).isEqualTo(2);
-        assertThat(it.order.billing().minimumBottlesRemaining()).isEqualTo(toKeep);
+        assertThat(it.order.bill().units()).isEqualTo(2);
+        assertThat(it.order.billing().minimumBottlesRemaining(it.order.terms())).isEqualTo(toKeep);
     }
 
     @Test
@@ -123,7 +123,9 @@ class AdjustmentRulesTest {
             return locked;
         });
 
-        assertThat(it.order.lines()).map(it.order::itemOf).containsExactly(OFFER, SECOND_ITEM);
+        assertThat(it.order.lines())
+                .map(it.order.placement()::itemOf)
+                .containsExactly(OFFER, SECOND_ITEM);
         assertThat(it.order.billing().unitsKept()).containsExactly(1, 1);
     }
 
@@ -350,7 +352,7 @@ class AdjustmentRulesTest {
                                 StoredOrder.almaviva(2, 30_000),
                                 new PricedLine(box, LocalizedText.of("Gift box"), 12_000, 1, 0))
                         .paid();
-        assertThat(it.order.bottles().count()).isEqualTo(2);
+        assertThat(it.order.bill().bottles().count()).isEqualTo(2);
 
         assertThat(cancel(it, BOTH_ALMAVIVAS)).isInstanceOf(Outcome.NotPossible.class);
         assertThat(cancel(it, new OrderLine(box, 1))).isInstanceOf(Outcome.Adjusted.class);

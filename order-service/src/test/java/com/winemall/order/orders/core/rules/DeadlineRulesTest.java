@@ -42,14 +42,14 @@ class DeadlineRulesTest {
                 .extracting(OrderReady::collectBy, OrderReady::extended)
                 .containsExactly(day(24), true);
         skip(it).assertUnchanged();
-        assertThat(it.due().order.reason()).isEqualTo(CancelReason.OVERDUE);
+        assertThat(it.due().order.progress().reason()).isEqualTo(CancelReason.OVERDUE);
         assertThat(it.now).isEqualTo(day(24));
     }
 
     @Test
     void a_pickup_that_is_due_during_a_holiday_is_not_cancelled() {
         assertThat(it.closed(10, 20).due().order)
-                .extracting(Order::status, Order::dueAt)
+                .extracting(Order::status, each -> each.progress().dueAt())
                 .containsExactly(OrderStatus.READY, day(24));
     }
 
@@ -60,12 +60,12 @@ class DeadlineRulesTest {
         it.closedDays = ClosedDays.NONE;
         skip(it.closed(10, 12).closed(12, 23));
 
-        assertThat(it.order.dueAt()).isEqualTo(day(27));
+        assertThat(it.order.progress().dueAt()).isEqualTo(day(27));
     }
 
     @Test
     void a_holiday_after_the_deadline_does_not_move_it() {
-        assertThat(it.closed(15, 20).then(LockedOrder::handleDue).order.reason())
+        assertThat(it.closed(15, 20).then(LockedOrder::handleDue).order.progress().reason())
                 .isEqualTo(CancelReason.OVERDUE);
     }
 
@@ -81,14 +81,14 @@ class DeadlineRulesTest {
     void an_order_on_hold_is_not_cancelled_and_can_be_collected_for_the_whole_time_afterwards() {
         it.disputed(dispute(DisputeStatus.OPEN)).due();
         assertThat(it.order)
-                .extracting(Order::status, Order::dueAt)
+                .extracting(Order::status, each -> each.progress().dueAt())
                 .containsExactly(OrderStatus.READY, null);
 
         it.at(day(40)).disputed(dispute(DisputeStatus.CLOSED));
 
         assertThat(it.event(OrderReady.class).collectBy())
                 .isEqualTo(day(54))
-                .isEqualTo(it.order.dueAt());
+                .isEqualTo(it.order.progress().dueAt());
     }
 
     @Test
@@ -111,7 +111,7 @@ class DeadlineRulesTest {
         assertThat(away.batch.commands())
                 .extracting(ExtendHold::despiteBackorders)
                 .containsExactly(true);
-        assertThat(holdIsExtended(away).order.paymentDueAt()).isEqualTo(day(6));
+        assertThat(holdIsExtended(away).order.deadline().paymentDueAt()).isEqualTo(day(6));
     }
 
     @Test
@@ -124,7 +124,8 @@ class DeadlineRulesTest {
         assertThat(unpaid.batch.commands())
                 .extracting(ExtendHold::until)
                 .containsExactly(DUE.plusSeconds(700));
-        assertThat(holdIsExtended(unpaid).order.paymentDueAt()).isEqualTo(DUE.plusSeconds(640));
+        assertThat(holdIsExtended(unpaid).order.deadline().paymentDueAt())
+                .isEqualTo(DUE.plusSeconds(640));
         assertThat(unpaid.due().order.status()).isEqualTo(OrderStatus.TIMEOUT);
     }
 
@@ -133,9 +134,10 @@ class DeadlineRulesTest {
         var unpaid = anOrder().paymentRequested();
         int moves = 0;
 
-        while (unpaid.order.dueAt().isBefore(day(1))) {
+        while (unpaid.order.progress().dueAt().isBefore(day(1))) {
             unpaid.closedDays =
-                    new ClosedDays(List.of(Period.ongoingStop(NOON, unpaid.order.dueAt())));
+                    new ClosedDays(
+                            List.of(Period.ongoingStop(NOON, unpaid.order.progress().dueAt())));
             holdIsExtended(unpaid.due());
             moves++;
         }
@@ -153,7 +155,7 @@ class DeadlineRulesTest {
                                 Period.holiday(NOON, day(5)),
                                 Period.stop(NOON.plusSeconds(10), NOON.plusSeconds(40))));
 
-        assertThat(holdIsExtended(skip(unpaid)).order.paymentDueAt())
+        assertThat(holdIsExtended(skip(unpaid)).order.deadline().paymentDueAt())
                 .isEqualTo(DUE.plusSeconds(30));
     }
 
@@ -164,7 +166,7 @@ class DeadlineRulesTest {
 
         holdIsExtended(late.paymentRequested().then(LockedOrder::handleDue));
 
-        assertThat(late.order.paymentDueAt()).isEqualTo(DUE.plus(Duration.ofDays(1)));
+        assertThat(late.order.deadline().paymentDueAt()).isEqualTo(DUE.plus(Duration.ofDays(1)));
     }
 
     @Test
@@ -177,7 +179,7 @@ class DeadlineRulesTest {
         unpaid.then(it -> it.extension().applyReply(new HoldNotExtended(request.commandId(), ID)));
 
         assertThat(unpaid.due().order)
-                .extracting(Order::status, Order::reason)
+                .extracting(Order::status, each -> each.progress().reason())
                 .containsExactly(OrderStatus.CANCELLED, CancelReason.OVERDUE);
     }
 
@@ -223,7 +225,7 @@ class DeadlineRulesTest {
         assertThat(extend(it, day(30))).isInstanceOf(Outcome.Extended.class);
         assertThat(it.event(OrderReady.class).collectBy())
                 .isEqualTo(day(30))
-                .isEqualTo(it.order.dueAt());
+                .isEqualTo(it.order.progress().dueAt());
 
         assertThat(extend(it, day(30))).isInstanceOf(Outcome.Extended.class);
         it.assertUnchanged();

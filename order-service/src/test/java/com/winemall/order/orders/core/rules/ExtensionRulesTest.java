@@ -14,7 +14,6 @@ import com.winemall.contracts.reply.ExtensionReply;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.order.orders.core.StoredOrder;
-import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.rules.ExtensionRules.Outcome;
 import java.time.Instant;
@@ -29,7 +28,7 @@ class ExtensionRulesTest {
     @Test
     void the_deadline_moves_once_when_the_stock_is_held_for_longer() {
         var command = command();
-        assertThat(it.order.paymentDueAt()).isEqualTo(DUE);
+        assertThat(it.order.deadline().paymentDueAt()).isEqualTo(DUE);
         assertThat(command()).as("resent until there is a reply").isEqualTo(command);
 
         assertThat(reply(grant(command))).isTrue();
@@ -37,7 +36,7 @@ class ExtensionRulesTest {
         assertThat(it.batch.events())
                 .containsExactly(new PaymentExtended(ID, 3, LATER, LATER.plusSeconds(60)));
         assertThat(it.order)
-                .extracting(Order::paymentDueAt, Order::dueAt)
+                .extracting(each -> each.deadline().paymentDueAt(), each -> each.progress().dueAt())
                 .containsExactly(LATER, LATER);
         assertThat(reply(grant(command))).isFalse();
         it.assertUnchanged();
@@ -49,8 +48,9 @@ class ExtensionRulesTest {
 
         it.paying().then(locked -> locked.extension().applyReply(grant(command)));
 
-        assertThat(it.order.dueAt()).isNull();
-        assertThat(it.at(DUE).afterResponse(new Declined("no")).order.dueAt()).isEqualTo(LATER);
+        assertThat(it.order.progress().dueAt()).isNull();
+        assertThat(it.at(DUE).afterResponse(new Declined("no")).order.progress().dueAt())
+                .isEqualTo(LATER);
     }
 
     @Test
@@ -60,7 +60,7 @@ class ExtensionRulesTest {
         reply(new HoldNotExtended(rejected.commandId(), ID));
 
         assertThat(it.batch.ordersToNotifyAbout())
-                .extracting(Order::paymentDueAt)
+                .extracting(each -> each.deadline().paymentDueAt())
                 .containsExactly(DUE);
         assertThat(command().commandId().value()).isEqualTo(ID + "/extension/2");
         assertThat(reply(grant(rejected))).isFalse();

@@ -77,7 +77,10 @@ class FulfilmentRulesTest {
 
         assertThat(it.batch.events()).containsExactly(new OrderCollected(ID, 7, CUSTOMER, NOON));
         assertThat(it.order)
-                .extracting(Order::status, Order::dueAt, each -> each.handover().receivedAt())
+                .extracting(
+                        Order::status,
+                        each -> each.progress().dueAt(),
+                        each -> each.handover().receivedAt())
                 .containsExactly(OrderStatus.COLLECTED, null, NOON);
         assertThat(it.order.handover().pickup().collection().staffName()).isEqualTo("Lee");
     }
@@ -220,7 +223,11 @@ class FulfilmentRulesTest {
         switchTo(it, TO_ADDRESS);
 
         assertThat(it.order)
-                .extracting(Order::status, Order::fulfilment, Order::total, Order::dueAt)
+                .extracting(
+                        Order::status,
+                        Order::fulfilment,
+                        Order::total,
+                        each -> each.progress().dueAt())
                 .containsExactly(OrderStatus.PREPARING, TO_ADDRESS, TOTAL, null);
         assertThat(collect(it, CODE)).isInstanceOf(Outcome.WrongStatus.class);
     }
@@ -290,7 +297,9 @@ class FulfilmentRulesTest {
         assertThat(it.batch.events()).isEmpty();
         assertThat(it.order)
                 .extracting(
-                        Order::fulfilment, each -> each.handover().addressChangedAt(), Order::dueAt)
+                        Order::fulfilment,
+                        each -> each.handover().addressChangedAt(),
+                        each -> each.progress().dueAt())
                 .containsExactly(TO_OFFICE, null, StoredOrder.DUE);
         assertThat(changeAddress(it.paying(), TO_ADDRESS, false))
                 .isInstanceOf(Outcome.WrongStatus.class);
@@ -582,7 +591,7 @@ class FulfilmentRulesTest {
         assertThat(it.event(OrderEvent.ReadinessUndone.class).version())
                 .isEqualTo(it.order.version());
         assertThat(it.order.status()).isEqualTo(OrderStatus.PREPARING);
-        assertThat(it.order.dueAt()).isNull();
+        assertThat(it.order.progress().dueAt()).isNull();
         does(it, locked -> locked.pickup().ready(null, "222222"));
         assertThat(
                         does(

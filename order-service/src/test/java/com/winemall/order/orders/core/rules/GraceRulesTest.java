@@ -32,11 +32,11 @@ class GraceRulesTest {
     @Test
     void a_customer_in_3d_secure_gets_a_longer_hold_and_then_a_later_deadline() {
         var it = anOrder().paying().at(DUE.minusSeconds(144)).afterResponse(CHALLENGE);
-        assertThat(it.order.dueAt()).isEqualTo(DUE);
+        assertThat(it.order.progress().dueAt()).isEqualTo(DUE);
 
         var command = it.due().batch.commands().getFirst();
         assertThat(command.despiteBackorders()).isTrue();
-        assertThat(it.order.paymentDueAt()).isEqualTo(DUE);
+        assertThat(it.order.deadline().paymentDueAt()).isEqualTo(DUE);
         assertThat(it.due().batch.commands()).as("resent").containsExactly(command);
 
         assertThat(held(it).batch.events())
@@ -62,7 +62,8 @@ class GraceRulesTest {
         var it = inWindow().at(DUE).then(locked -> locked.offlinePayment().choose(transfer));
 
         assertThat(it.due().order.status()).isEqualTo(OrderStatus.NOTPAYED);
-        assertThat(held(it).order.paymentDueAt()).isAfterOrEqualTo(DUE.plus(transfer.within()));
+        assertThat(held(it).order.deadline().paymentDueAt())
+                .isAfterOrEqualTo(DUE.plus(transfer.within()));
     }
 
     @Test
@@ -71,7 +72,7 @@ class GraceRulesTest {
         var pending = anOrder().paying().at(DUE).afterResponse(new Unknown("timeout"));
 
         assertThat(List.of(challenged, pending))
-                .map(it -> held(it).order.paymentDueAt())
+                .map(it -> held(it).order.deadline().paymentDueAt())
                 .containsOnly(END);
     }
 
@@ -80,7 +81,7 @@ class GraceRulesTest {
         var it = inWindow().at(DUE.plusSeconds(2)).paying().afterResponse(new Declined("no"));
 
         assertThat(it.order.status()).isEqualTo(OrderStatus.NOTPAYED);
-        assertThat(held(it).order.paymentDueAt()).isEqualTo(END);
+        assertThat(held(it).order.deadline().paymentDueAt()).isEqualTo(END);
     }
 
     @Test
@@ -117,7 +118,7 @@ class GraceRulesTest {
         var rateLimited = anOrder().paying().at(DUE).afterResponse(NotProcessed.RATE_LIMITED);
 
         assertThat(List.of(queued, rateLimited))
-                .map(it -> held(it.due()).order.paymentDueAt())
+                .map(it -> held(it.due()).order.deadline().paymentDueAt())
                 .containsOnly(END);
     }
 
@@ -127,7 +128,7 @@ class GraceRulesTest {
 
         it.then(locked -> locked.payment().queued());
 
-        assertThat(held(it).order.paymentDueAt()).isEqualTo(END.plusSeconds(179));
+        assertThat(held(it).order.deadline().paymentDueAt()).isEqualTo(END.plusSeconds(179));
         assertThat(it.at(END.plusSeconds(178)).paid().order.status())
                 .isEqualTo(OrderStatus.PREPARING);
     }
@@ -145,7 +146,7 @@ class GraceRulesTest {
         it.then(locked -> locked.extension().applyReply(rejection));
 
         it.then(locked -> locked.payment().start(CARD)).assertUnchanged();
-        assertThat(it.order.dueAt()).isEqualTo(DUE);
+        assertThat(it.order.progress().dueAt()).isEqualTo(DUE);
     }
 
     @Test

@@ -86,10 +86,10 @@ class LockedOrderTest {
         assertThat(it.order)
                 .extracting(
                         Order::status,
-                        Order::paymentDueAt,
-                        Order::dueAt,
+                        each -> each.deadline().paymentDueAt(),
+                        each -> each.progress().dueAt(),
                         Order::version,
-                        Order::updatedAt)
+                        each -> each.progress().updatedAt())
                 .containsExactly(OrderStatus.NOTPAYED, DUE, DUE, 2L, it.now);
         assertThat(it.batch.ordersToNotifyAbout()).containsExactly(it.order);
     }
@@ -122,8 +122,8 @@ class LockedOrderTest {
         var it = anOrder();
 
         assertThat(it.after(awaiting(2, 7)).order.status()).isEqualTo(OrderStatus.BACKORDERED);
-        assertThat(it.after(awaiting(3, 1)).order.position()).isEqualTo(1);
-        assertThat(it.after(completed(4, 0, 0)).order.position()).isNull();
+        assertThat(it.after(awaiting(3, 1)).order.progress().position()).isEqualTo(1);
+        assertThat(it.after(completed(4, 0, 0)).order.progress().position()).isNull();
     }
 
     @ParameterizedTest
@@ -193,7 +193,10 @@ class LockedOrderTest {
                     default -> OrderStatus.CANCELLED;
                 };
         assertThat(it.order)
-                .extracting(Order::status, Order::reason, Order::dueAt)
+                .extracting(
+                        Order::status,
+                        each -> each.progress().reason(),
+                        each -> each.progress().dueAt())
                 .containsExactly(status, reason, null);
         assertThat(it.batch.compensated()).containsExactly(it.order);
     }
@@ -215,7 +218,10 @@ class LockedOrderTest {
                                 NOON,
                                 null));
         assertThat(it.order)
-                .extracting(Order::status, Order::paymentDueAt, Order::dueAt)
+                .extracting(
+                        Order::status,
+                        each -> each.deadline().paymentDueAt(),
+                        each -> each.progress().dueAt())
                 .containsExactly(OrderStatus.PENDING, null, NOON.plusSeconds(30));
         assertThat(it.due().batch.events())
                 .hasExactlyElementsOfTypes(OrderPlaced.class, OrderCancelRequested.class);
@@ -226,10 +232,13 @@ class LockedOrderTest {
         var it = anOrder().paymentRequested().cancelled();
         long version = it.order.version();
 
-        assertThat(it.order.dueAt()).isEqualTo(NOON.plusSeconds(30));
+        assertThat(it.order.progress().dueAt()).isEqualTo(NOON.plusSeconds(30));
         assertThat(it.due().event(OrderCancelRequested.class).version()).isEqualTo(version);
         assertThat(it.after(canceled(3, CancelReason.OPERATOR)).order)
-                .extracting(Order::reason, Order::dueAt, Order::version)
+                .extracting(
+                        each -> each.progress().reason(),
+                        each -> each.progress().dueAt(),
+                        Order::version)
                 .containsExactly(CancelReason.CUSTOMER_REQUEST, null, version);
         assertThat(it.batch.ordersToNotifyAbout()).isEmpty();
     }
@@ -287,9 +296,9 @@ class LockedOrderTest {
 
         assertThat(it.due().batch.events()).containsExactly(first);
         assertThat(it.order)
-                .extracting(Order::version, Order::dueAt)
+                .extracting(Order::version, each -> each.progress().dueAt())
                 .containsExactly(1L, NOON.plusSeconds(60));
-        assertThat(it.after(awaiting(2, 1)).due().order.dueAt())
+        assertThat(it.after(awaiting(2, 1)).due().order.progress().dueAt())
                 .isEqualTo(NOON.plusSeconds(30 + 600 + 600));
     }
 
@@ -396,7 +405,7 @@ class LockedOrderTest {
         var first = stored.event(OrderCancelRequested.class);
 
         assertThat(first.message()).isEqualTo("Please call us.");
-        assertThat(stored.order.cancellation()).isEqualTo(cancellation);
+        assertThat(stored.order.progress().cancellation()).isEqualTo(cancellation);
         assertThat(stored.due().event(OrderCancelRequested.class)).isEqualTo(first);
     }
 
@@ -415,7 +424,7 @@ class LockedOrderTest {
                         "Sorry.",
                         null);
 
-        assertThat(anOrder().after(outcome).order.cancellation())
+        assertThat(anOrder().after(outcome).order.progress().cancellation())
                 .isEqualTo(new Order.Cancellation(CancelReason.OPERATOR, "stuck", "Sorry."));
     }
 
@@ -451,17 +460,23 @@ class LockedOrderTest {
         var silent = new Order.Cancellation(CancelReason.OPERATOR, null);
         var noted = anOrder().paid().then(order -> order.cancel(StoredOrder.BY_STAFF));
 
-        assertThat(noted.order.cancellation()).isEqualTo(StoredOrder.BY_STAFF);
-        assertThat(anOrder().paid().then(order -> order.cancel(silent)).order.cancellation())
+        assertThat(noted.order.progress().cancellation()).isEqualTo(StoredOrder.BY_STAFF);
+        assertThat(
+                        anOrder()
+                                .paid()
+                                .then(order -> order.cancel(silent))
+                                .order
+                                .progress()
+                                .cancellation())
                 .isNull();
     }
 
     @Test
     void an_unacknowledged_cancellation_is_requested_again_after_each_delay() {
         var ending = anOrder().at(StoredOrder.day(1)).cancelled();
-        assertThat(ending.order.dueAt()).isAfter(ending.now);
+        assertThat(ending.order.progress().dueAt()).isAfter(ending.now);
 
-        assertThat(ending.due().order.dueAt()).isAfter(ending.now);
+        assertThat(ending.due().order.progress().dueAt()).isAfter(ending.now);
     }
 
     @Test
@@ -472,7 +487,7 @@ class LockedOrderTest {
         ended.then(LockedOrder::erasePersonalData);
 
         assertThat(ended.order.fulfilment()).isNull();
-        assertThat(ended.order.cancellation().note()).isNull();
+        assertThat(ended.order.progress().cancellation().note()).isNull();
     }
 
     @Test

@@ -112,7 +112,7 @@ class OfflinePaymentRulesTest {
         var command = stored.batch.commands().getFirst();
         assertThat(command.despiteBackorders()).isTrue();
         assertThat(stored.batch.events()).isEmpty();
-        assertThat(stored.order.paymentDueAt()).isEqualTo(StoredOrder.DUE);
+        assertThat(stored.order.deadline().paymentDueAt()).isEqualTo(StoredOrder.DUE);
         choose(AT_PICKUP, null);
         assertThat(stored.batch.commands()).containsExactly(command);
 
@@ -150,7 +150,7 @@ class OfflinePaymentRulesTest {
         assertThat(choose(TRANSFER, null)).containsInstanceOf(PayOrder.Outcome.MethodIsFixed.class);
         stored.then(it -> it.extension().request()).assertUnchanged();
         assertThat(stored.due().event(PaymentTimedOut.class).dueAt()).isEqualTo(day(3));
-        assertThat(stored.order.handover().code()).isNull();
+        assertThat(stored.order.dispatch().code()).isNull();
     }
 
     @Test
@@ -194,11 +194,11 @@ class OfflinePaymentRulesTest {
     @Test
     void closed_days_do_not_count() {
         stored.closed(0, 2);
-        assertThat(chosen(AT_PICKUP).order.paymentDueAt()).isEqualTo(day(5));
+        assertThat(chosen(AT_PICKUP).order.deadline().paymentDueAt()).isEqualTo(day(5));
 
         stored.closed(4, 8).due();
 
-        assertThat(extendHold().order.paymentDueAt()).isEqualTo(day(9));
+        assertThat(extendHold().order.deadline().paymentDueAt()).isEqualTo(day(9));
     }
 
     @Test
@@ -212,7 +212,7 @@ class OfflinePaymentRulesTest {
 
         choose(TRANSFER, TO_ADDRESS);
         assertThat(stored.event(PaymentMethodChosen.class).amount()).isEqualTo(TOTAL + 3_000);
-        assertThat(stored.order.handover().code()).isNull();
+        assertThat(stored.order.dispatch().code()).isNull();
     }
 
     @Test
@@ -236,10 +236,10 @@ class OfflinePaymentRulesTest {
 
     @Test
     void no_money_is_taken_for_bottles_that_cannot_be_handed_over() {
-        chosen(AT_PICKUP).then(it -> it.holds().holdForReview());
+        chosen(AT_PICKUP).then(each -> each.holds().holdForReview());
         assertThat(payAtPickup(CODE, TOTAL)).isEqualTo(new Outcome.OnHold(FulfilmentHold.REVIEW));
 
-        stored.then(it -> it.holds().endReview());
+        stored.then(each -> each.holds().endReview());
         for (int i = 0; i < Pickup.WRONG_CODES_MAX; i++) {
             payAtPickup("000000", TOTAL);
         }
@@ -504,7 +504,7 @@ class OfflinePaymentRulesTest {
 
         stored.then(it -> it.holds().setShort(true)).due();
 
-        assertThat(stored.order.reason()).isEqualTo(CancelReason.SOLD_AT_POS);
+        assertThat(stored.order.progress().reason()).isEqualTo(CancelReason.SOLD_AT_POS);
     }
 
     @Test
@@ -682,7 +682,7 @@ class OfflinePaymentRulesTest {
         chosen(TRANSFER);
         lapse();
         var latePayment = entry(Kind.RECEIVED, TOTAL);
-        var lastMoment = stored.order.paymentDueAt().plus(Duration.ofDays(30));
+        var lastMoment = stored.order.deadline().paymentDueAt().plus(Duration.ofDays(30));
 
         assertThat(
                         stored.<Object>change(it ->
@@ -712,7 +712,7 @@ class OfflinePaymentRulesTest {
     @Test
     void releasing_a_reversal_hold_does_not_end_a_review() {
         var entry = paid();
-        stored.then(it -> it.holds().holdForReview());
+        stored.then(each -> each.holds().holdForReview());
         stored.then(it -> it.offlinePayment().holdForReversal(entry.id(), LocalDate.EPOCH));
 
         stored.then(it -> it.offlinePayment().releaseReversalHold());
@@ -847,7 +847,8 @@ class OfflinePaymentRulesTest {
         extendHold().event(OrderEvent.PaymentExtended.class);
         stored.due();
         extendHold();
-        assertThat(stored.order.paymentDueAt()).isEqualTo(TRANSFER_DUE.plus(Duration.ofDays(2)));
+        assertThat(stored.order.deadline().paymentDueAt())
+                .isEqualTo(TRANSFER_DUE.plus(Duration.ofDays(2)));
 
         stored.hasUndecidedTransfer = false;
         assertThat(stored.due().order.status()).isEqualTo(OrderStatus.TIMEOUT);
@@ -860,7 +861,8 @@ class OfflinePaymentRulesTest {
 
         stored.due();
         extendHold();
-        assertThat(stored.order.paymentDueAt()).isEqualTo(TRANSFER_DUE.plus(Duration.ofDays(1)));
+        assertThat(stored.order.deadline().paymentDueAt())
+                .isEqualTo(TRANSFER_DUE.plus(Duration.ofDays(1)));
 
         assertThat(stored.due().order.status()).isEqualTo(OrderStatus.TIMEOUT);
     }
@@ -886,7 +888,7 @@ class OfflinePaymentRulesTest {
         stored.at(TRANSFER_DUE).afterResponse(new Declined("card_declined"));
 
         assertThat(extendHold().order)
-                .extracting(Order::status, Order::paymentDueAt)
+                .extracting(Order::status, each -> each.deadline().paymentDueAt())
                 .containsExactly(OrderStatus.NOTPAYED, TRANSFER_DUE.plus(Duration.ofDays(1)));
     }
 
@@ -953,7 +955,7 @@ class OfflinePaymentRulesTest {
                                 null,
                                 null,
                                 day(0),
-                                OrderEvents.priced(stored.order.remainingLines()),
+                                OrderEvents.priced(stored.order.bill().remainingLines()),
                                 stored.order.bill().discount(),
                                 null));
         assertThat(stored.batch.events()).map(it -> it.version()).doesNotHaveDuplicates();
@@ -976,7 +978,7 @@ class OfflinePaymentRulesTest {
                                 CODE,
                                 null,
                                 day(0),
-                                OrderEvents.priced(stored.order.remainingLines()),
+                                OrderEvents.priced(stored.order.bill().remainingLines()),
                                 stored.order.bill().discount(),
                                 null));
     }

@@ -74,7 +74,7 @@ class OrderBatchTest {
                                 null,
                                 null,
                                 NOON,
-                                OrderEvents.priced(stored.order.remainingLines()),
+                                OrderEvents.priced(stored.order.bill().remainingLines()),
                                 stored.order.bill().discount(),
                                 null));
     }

@@ -109,7 +109,7 @@ class PaymentRulesTest {
         assertThat(it.committed().batch.requestedPaymentSteps())
                 .extracting(Payment::status)
                 .containsExactly(PaymentStatus.CAPTURING);
-        assertThat(it.order.dueAt()).isNull();
+        assertThat(it.order.progress().dueAt()).isNull();
         it.committed().assertUnchanged();
         assertThat(it.after(new OrderStockCommitted(ID, 6, CUSTOMER)).batch.requestedPaymentSteps())
                 .isEmpty();
@@ -243,9 +243,10 @@ class PaymentRulesTest {
         it.at(it.payment.dueAt()).afterResponse(new AwaitingStockCommit());
 
         assertThat(it.payment.dueAt()).isNull();
-        assertThat(it.order.dueAt()).isEqualTo(NOON.plus(StoredOrder.TIMES.outcomeTimeout()));
+        assertThat(it.order.progress().dueAt())
+                .isEqualTo(NOON.plus(StoredOrder.TIMES.outcomeTimeout()));
         assertThat(it.committed().payment.dueAt()).isEqualTo(it.now.plus(Payment.LEASE));
-        assertThat(it.order.dueAt()).isNull();
+        assertThat(it.order.progress().dueAt()).isNull();
     }
 
     @Test
@@ -279,7 +280,7 @@ class PaymentRulesTest {
                         new Declined("no"), new Rejected("no"), new NotProcessed("no"))) {
             var it = anOrder().paying().at(DUE.minusMillis(1)).afterResponse(failure);
             assertThat(it.order)
-                    .extracting(Order::status, Order::dueAt)
+                    .extracting(Order::status, each -> each.progress().dueAt())
                     .containsExactly(OrderStatus.NOTPAYED, DUE);
             assertThat(it.paying().payment.attempt()).isEqualTo(2);
 

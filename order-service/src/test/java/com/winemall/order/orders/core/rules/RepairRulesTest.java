@@ -114,7 +114,7 @@ class RepairRulesTest {
         it.then(locked ->
                 locked.repairs().keep(taken(19_750), List.of(new OrderLine(BAROLO, 1)), true));
 
-        assertThat(it.order.units()).isEqualTo(2);
+        assertThat(it.order.bill().units()).isEqualTo(2);
         assertThat(it.payment.refunded()).isEqualTo(19_750);
         assertThat(it.refunds.values())
                 .extracting(Refund::state)

@@ -46,7 +46,8 @@ class ReplacementRulesTest {
         var replacement = ((Outcome.Placed) replace(it, ALMAVIVA, 1)).replacement();
 
         assertThat(replacement)
-                .extracting(Order::replaces, Order::customerId, Order::fulfilment)
+                .extracting(
+                        each -> each.placement().replaces(), Order::customerId, Order::fulfilment)
                 .containsExactly(ID, CUSTOMER, TO_ADDRESS);
         assertThat(it.event(OrderPlaced.class))
                 .extracting(OrderPlaced::lines, OrderPlaced::delivery)

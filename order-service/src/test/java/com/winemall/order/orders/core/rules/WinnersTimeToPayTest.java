@@ -48,6 +48,6 @@ class WinnersTimeToPayTest {
     private Instant extendHold() {
         var command = stored.batch.commands().getLast();
         var reply = new HoldExtended(command.commandId(), command.orderId(), command.until());
-        return stored.then(it -> it.extension().applyReply(reply)).order.paymentDueAt();
+        return stored.then(it -> it.extension().applyReply(reply)).order.deadline().paymentDueAt();
     }
 }

@@ -23,7 +23,6 @@ import com.winemall.contracts.order.SaleNotice.AllocationRequestNotGranted;
 import com.winemall.contracts.order.SaleNotice.AllocationWithdrawn;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.order.orders.core.fulfilment.ClosedDays;
-import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.sales.core.allocation.AllocationLogEntry;
 import com.winemall.order.sales.core.allocation.AllocationLogEntry.Action;
@@ -308,7 +307,7 @@ class AllocationRulesTest {
         take(KIM, 2);
         var first = stored.orders.getLast();
 
-        assertThat(first.origin()).isEqualTo(OrderOrigin.SHARE);
+        assertThat(first.terms().origin()).isEqualTo(OrderOrigin.SHARE);
         assertThat(take(KIM, 1))
                 .isEqualTo(
                         new AllocationOrderResult.Rejected(
@@ -411,7 +410,9 @@ class AllocationRulesTest {
                 .ended()
                 .change(it -> it.list().grantManually(KIM, 5, STAFF));
 
-        assertThat(stored.orders).extracting(Order::origin).containsExactly(OrderOrigin.STAFF);
+        assertThat(stored.orders)
+                .extracting(each -> each.terms().origin())
+                .containsExactly(OrderOrigin.STAFF);
         assertThat(stored.sale.status()).isEqualTo(SaleStatus.SETTLED);
         stored.states.put(stored.orders.getLast().id(), AllocationOrder.State.PAID);
         assertThat(stored.whenDue().sale.status()).isEqualTo(SaleStatus.RETURNING);
@@ -442,7 +443,7 @@ class AllocationRulesTest {
         assertThat(stored.orders).isEmpty();
 
         assertThat(stored.allotted().orders)
-                .extracting(Order::units, Order::origin)
+                .extracting(each -> each.bill().units(), each -> each.terms().origin())
                 .containsExactly(tuple(8, OrderOrigin.ALLOCATION_REQUEST));
         assertThat(request(KIM, 0)).contains(new SaleRejection.RequestGranted());
     }

@@ -105,7 +105,9 @@ class BallotTest {
         assertThat(notices)
                 .extracting(SaleNotice::customerId)
                 .containsExactlyInAnyOrder(people.get(1), people.get(4));
-        assertThat(orders).extracting(Order::origin).containsOnly(OrderOrigin.BALLOT);
+        assertThat(orders)
+                .extracting(each -> each.terms().origin())
+                .containsOnly(OrderOrigin.BALLOT);
     }
 
     @Test
@@ -185,7 +187,7 @@ class BallotTest {
                 .containsExactly(
                         json(
                                 line.formatted(
-                                        orderOf(0).placedAt(),
+                                        orderOf(0).placement().at(),
                                         "ORDERED",
                                         WINE,
                                         person,
@@ -848,7 +850,7 @@ class BallotTest {
         assertThat(worsenedBy(paidWithin(null))).isEqualTo("paymentWindow");
         runTo(Step.SERVING);
         assertThat(orders)
-                .extracting(Order::unattendedPaymentWindow)
+                .extracting(each -> each.terms().unattendedPaymentWindow())
                 .containsExactly(Duration.ofDays(1));
     }
 

@@ -173,7 +173,10 @@ class ReleaseRulesTest {
         stored.ended();
 
         assertThat(stored.orders)
-                .extracting(Order::customerId, Order::units, Order::origin)
+                .extracting(
+                        Order::customerId,
+                        each -> each.bill().units(),
+                        each -> each.terms().origin())
                 .containsExactly(
                         tuple(KIM, 3, OrderOrigin.ALLOCATION_REQUEST),
                         tuple(LEE, 1, OrderOrigin.ALLOCATION_REQUEST));

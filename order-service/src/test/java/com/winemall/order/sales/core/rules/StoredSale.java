@@ -290,7 +290,7 @@ public final class StoredSale implements SaleRecordRepository, ReleasePoolServic
                                 .collect(
                                         Collectors.toMap(
                                                 Order::id,
-                                                it -> Math.min(it.units(), unitsAllowed))),
+                                                it -> Math.min(it.bill().units(), unitsAllowed))),
                 _ -> packSize,
                 closedDays,
                 timeToPay);

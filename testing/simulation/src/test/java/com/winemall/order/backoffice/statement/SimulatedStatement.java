@@ -25,7 +25,7 @@ public final class SimulatedStatement {
         return new PaidOrder(
                         order.id(),
                         order.customerId(),
-                        order.saleId(),
+                        order.terms().saleId(),
                         false,
                         payment.bill(),
                         0,
@@ -63,7 +63,7 @@ public final class SimulatedStatement {
         return new PaidOrder(
                         order.id(),
                         order.customerId(),
-                        order.saleId(),
+                        order.terms().saleId(),
                         order.status().isEnded(),
                         order.bill(),
                         order.billing().keptForBox(),

@@ -1,0 +1,52 @@
+package com.winemall.order.orders.core.order;
+
+import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import org.jspecify.annotations.Nullable;
+
+/// The causes of an order's [FulfilmentHold]s. Each has its own component, so that ending one hold
+/// never ends another.
+///
+/// @param paymentHold `TEST_PAYMENT`, `DISPUTE`, `CHARGEBACK` or null
+/// @param inDoubt whether the order's records may be inconsistent, which also blocks refunds
+@RecordBuilder
+public record Holds(
+        @Nullable FulfilmentHold paymentHold,
+        boolean heldForReview,
+        boolean heldForBlockedMailbox,
+        boolean inDoubt,
+        boolean isShort,
+        boolean heldForWithdrawal)
+        implements HoldsBuilder.With {
+
+    static final Holds NONE = HoldsBuilder.builder().build();
+
+    /// Returns the hold that takes precedence in this status. Others may remain when it ends.
+    public @Nullable FulfilmentHold first(OrderStatus status, boolean isMoneyMissing) {
+        var inAnyStatus = inAnyStatus();
+        if (inAnyStatus != null || !status.isPaid()) {
+            return inAnyStatus;
+        }
+        if (inDoubt) {
+            return FulfilmentHold.IN_DOUBT;
+        }
+        if (isShort && status.isInShop()) {
+            return FulfilmentHold.SHORT;
+        }
+        if (heldForWithdrawal && status.isInShop()) {
+            return FulfilmentHold.WITHDRAWAL;
+        }
+        return isMoneyMissing ? FulfilmentHold.UNPAID : null;
+    }
+
+    /// Like [#first], but without the holds that apply only while the order is paid.
+    public @Nullable FulfilmentHold inAnyStatus() {
+        if (paymentHold != null) {
+            return paymentHold;
+        }
+        if (heldForReview) {
+            return FulfilmentHold.REVIEW;
+        }
+        return heldForBlockedMailbox ? FulfilmentHold.BLOCKED_MAILBOX : null;
+    }
+}
