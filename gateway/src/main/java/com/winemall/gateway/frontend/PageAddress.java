@@ -1,6 +1,7 @@
 package com.winemall.gateway.frontend;
 
 import com.winemall.contracts.Language;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// The URL of a requested page.
@@ -10,10 +11,12 @@ import org.jspecify.annotations.Nullable;
 /// @param id the value of the path variable; empty if there is none
 /// @param language the language in the URL, as in `?lang=fr`, if the shop offers it
 
-record PageAddress(String origin, String page, String id, @Nullable Language language) {
+@RecordBuilder
+record PageAddress(String origin, String page, String id, @Nullable Language language)
+        implements PageAddressBuilder.With {
 
     PageAddress in(@Nullable Language other) {
-        return new PageAddress(origin, page, id, other);
+        return withLanguage(other);
     }
 
     String url() {

@@ -3,8 +3,8 @@ package com.winemall.starter.messaging;
 import static com.winemall.starter.database.jdbc.SqlArrays.ints;
 import static com.winemall.starter.database.jdbc.SqlArrays.longs;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Objects;
@@ -42,16 +42,12 @@ class HandledOffsetRepository implements ReplayFilter.OffsetStore {
         store();
         return jdbc.sql(
                         """
-                        select lower(handled) as first_offset, upper(handled) as next_offset, newest_sent_at
+                        select lower(handled) as first, upper(handled) as next, newest_sent_at
                         from handled_offsets, unnest(offsets) as handled
                         where consumer = ? and topic = ? and record_partition = ?
                         """)
                 .params(consumer, partition.topic(), partition.partition())
-                .query((row, _) ->
-                        new HandledRange(
-                                row.getLong("first_offset"),
-                                row.getLong("next_offset"),
-                                instant(row, "newest_sent_at")))
+                .query(RecordMapper.of(HandledRange.class))
                 .list();
     }
 

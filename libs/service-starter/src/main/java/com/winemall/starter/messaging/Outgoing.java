@@ -2,6 +2,7 @@ package com.winemall.starter.messaging;
 
 import com.winemall.contracts.Message;
 import com.winemall.contracts.topic.Topic;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// A message to send.
@@ -9,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 /// @param topic the topic name
 /// @param id the message ID (`ce_id`), which stays the same on a resend
 /// @param traceparent the W3C trace context
-public record Outgoing(String topic, String id, Message message, @Nullable String traceparent) {
+@RecordBuilder
+public record Outgoing(String topic, String id, Message message, @Nullable String traceparent)
+        implements OutgoingBuilder.With {
 
     public static <M extends Message> Outgoing to(Topic<M> topic, String id, M message) {
         return new Outgoing(topic.name(), id, message, null);
@@ -18,9 +21,5 @@ public record Outgoing(String topic, String id, Message message, @Nullable Strin
     /// Continues the trace of the message that caused this one.
     public Outgoing causedBy(Received<?> cause) {
         return withTraceparent(cause.traceparent());
-    }
-
-    public Outgoing withTraceparent(@Nullable String parent) {
-        return new Outgoing(topic, id, message, parent);
     }
 }

@@ -5,6 +5,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import io.micrometer.core.instrument.Meter;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -117,12 +118,14 @@ public record AlertRule(
     /// Holds if any selected time series of a meter meets the threshold.
     ///
     /// @param range how long the condition still holds afterwards, like a range selector in PromQL
+    @RecordBuilder
     public record Condition(
             String meter,
             Comparison comparison,
             double threshold,
             Predicate<Meter.Id> selector,
-            Duration range) {
+            Duration range)
+            implements AlertRuleConditionBuilder.With {
 
         Condition(String meter, Comparison comparison, double threshold) {
             this(meter, comparison, threshold, _ -> true, ZERO);
@@ -137,11 +140,11 @@ public record AlertRule(
         }
 
         Condition within(Duration duration) {
-            return new Condition(meter, comparison, threshold, selector, duration);
+            return withRange(duration);
         }
 
         private Condition where(Predicate<Meter.Id> also) {
-            return new Condition(meter, comparison, threshold, selector.and(also), range);
+            return withSelector(selector.and(also));
         }
 
         boolean isMetBy(double value, double previous) {

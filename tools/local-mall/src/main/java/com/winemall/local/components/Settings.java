@@ -1,6 +1,7 @@
 package com.winemall.local.components;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param adultCheck the age check mode: `OFF`, `ORDER` or `ACCESS`
 /// @param oneProcess whether all services share one process
 /// @param scale number of instances by service; services with one instance are absent
+@RecordBuilder
 public record Settings(
         int port,
         Duration paymentWindow,
@@ -24,7 +26,8 @@ public record Settings(
         String limits,
         String adultCheck,
         boolean oneProcess,
-        Map<String, Integer> scale) {
+        Map<String, Integer> scale)
+        implements SettingsBuilder.With {
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -43,25 +46,8 @@ public record Settings(
         scale = Map.copyOf(scale);
     }
 
-    public Settings withPaymentWindow(Duration other) {
-        return new Settings(
-                port, other, unattendedPaymentWindow, limits, adultCheck, oneProcess, scale);
-    }
-
     public Settings withProductionLimits() {
-        return new Settings(
-                port,
-                paymentWindow,
-                unattendedPaymentWindow,
-                "production",
-                adultCheck,
-                oneProcess,
-                scale);
-    }
-
-    public Settings withOneProcess(boolean one) {
-        return new Settings(
-                port, paymentWindow, unattendedPaymentWindow, limits, adultCheck, one, scale);
+        return withLimits("production");
     }
 
     public Settings withInstances(String service, int count) {
@@ -71,14 +57,7 @@ public record Settings(
         } else {
             other.put(service, count);
         }
-        return new Settings(
-                port,
-                paymentWindow,
-                unattendedPaymentWindow,
-                limits,
-                adultCheck,
-                oneProcess,
-                other);
+        return withScale(other);
     }
 
     public int instances(String service) {

@@ -1,6 +1,7 @@
 package com.winemall.simulators.payments;
 
 import com.winemall.simulators.web.InvalidParameterException;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param test whether the shop expects a payment of the test channel
 /// @param returnTo the shop's page
 /// @param updatedAt when the customer decided, or the visit was announced
+@RecordBuilder
 record CheckoutSession(
         String key,
         String orderId,
@@ -23,7 +25,8 @@ record CheckoutSession(
         @Nullable Boolean test,
         URI returnTo,
         State state,
-        Instant updatedAt) {
+        Instant updatedAt)
+        implements CheckoutSessionBuilder.With {
 
     enum State {
         OPEN,
@@ -38,7 +41,7 @@ record CheckoutSession(
     private static final Duration CONFIRM_WITHIN = Duration.ofMinutes(10);
 
     CheckoutSession decided(State decision, Instant at) {
-        return new CheckoutSession(key, orderId, amount, currency, test, returnTo, decision, at);
+        return with().state(decision).updatedAt(at).build();
     }
 
     /// Null if the payment can be confirmed.

@@ -3,6 +3,7 @@ package com.winemall.simulators.payments;
 import static java.util.Objects.requireNonNull;
 
 import com.winemall.simulators.web.InvalidParameterException;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param authorized minor units that were ever authorized; likewise captured, voided and refunded
 /// @param declineCode the decline code; null unless the last authorisation was declined
 /// @param terms the last authorisation's terms; null until one reaches the provider
+@RecordBuilder
 record PaymentIntent(
         String id,
         long amount,
@@ -29,7 +31,8 @@ record PaymentIntent(
         Instant createdAt,
         Instant updatedAt,
         @Nullable Terms terms,
-        PostCapture postCapture) {
+        PostCapture postCapture)
+        implements PaymentIntentBuilder.With {
 
     enum Status {
         /// New, or the last authorization was declined.
@@ -242,20 +245,11 @@ record PaymentIntent(
     }
 
     private PaymentIntent after(PostCapture next, long nowRefunded, Instant at) {
-        return new PaymentIntent(
-                id,
-                amount,
-                nowRefunded == captured ? Status.REFUNDED : Status.CAPTURED,
-                attempt,
-                authorized,
-                captured,
-                voided,
-                nowRefunded,
-                declineCode,
-                createdAt,
-                at,
-                terms,
-                next);
+        return with().status(nowRefunded == captured ? Status.REFUNDED : Status.CAPTURED)
+                .refunded(nowRefunded)
+                .updatedAt(at)
+                .postCapture(next)
+                .build();
     }
 
     private PaymentIntent moved(
@@ -265,19 +259,12 @@ record PaymentIntent(
             long nowVoided,
             long nowRefunded,
             Instant at) {
-        return new PaymentIntent(
-                id,
-                newAmount,
-                to,
-                attempt,
-                authorized,
-                nowCaptured,
-                nowVoided,
-                nowRefunded,
-                declineCode,
-                createdAt,
-                at,
-                terms,
-                postCapture);
+        return with().amount(newAmount)
+                .status(to)
+                .captured(nowCaptured)
+                .voided(nowVoided)
+                .refunded(nowRefunded)
+                .updatedAt(at)
+                .build();
     }
 }

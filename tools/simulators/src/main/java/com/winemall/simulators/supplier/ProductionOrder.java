@@ -1,11 +1,13 @@
 package com.winemall.simulators.supplier;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// @param reference the customer's own name for the order
 /// @param delivered units that the customer has accepted
+@RecordBuilder
 record ProductionOrder(
         UUID id,
         UUID productId,
@@ -13,7 +15,8 @@ record ProductionOrder(
         @Nullable String reference,
         Status status,
         Instant acceptedAt,
-        int delivered) {
+        int delivered)
+        implements ProductionOrderBuilder.With {
 
     enum Status {
         ACCEPTED,
@@ -34,14 +37,8 @@ record ProductionOrder(
 
     ProductionOrder with(Delivery accepted) {
         int units = delivered + accepted.quantity();
-        return new ProductionOrder(
-                id,
-                productId,
-                quantity,
-                reference,
-                units < quantity ? Status.ACCEPTED : Status.DELIVERED,
-                acceptedAt,
-                units);
+        return withDelivered(units)
+                .withStatus(units < quantity ? Status.ACCEPTED : Status.DELIVERED);
     }
 
     /// @param deliveryId the same whenever this delivery is resent

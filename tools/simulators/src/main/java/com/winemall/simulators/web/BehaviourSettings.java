@@ -1,5 +1,6 @@
 package com.winemall.simulators.web;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
@@ -13,13 +14,15 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 /// @param chargeAtOnce whether the payment provider takes the money when a payment is confirmed,
 ///   instead of reserving it until it is captured
 @ConfigurationProperties("behaviour")
+@RecordBuilder
 record BehaviourSettings(
         Duration delay,
         double failureRate,
         boolean down,
         boolean throttle,
         int failNext,
-        boolean chargeAtOnce) {
+        boolean chargeAtOnce)
+        implements BehaviourSettingsBuilder.With {
 
     private static final Duration DELAY_MAX = Duration.ofMinutes(5);
 
@@ -34,9 +37,6 @@ record BehaviourSettings(
     }
 
     BehaviourSettings afterOneRequest() {
-        return failNext == 0 || down || throttle
-                ? this
-                : new BehaviourSettings(
-                        delay, failureRate, false, false, failNext - 1, chargeAtOnce);
+        return failNext == 0 || down || throttle ? this : withFailNext(failNext - 1);
     }
 }
