@@ -17,6 +17,7 @@ import { BasketPage } from "../../main/web/storefront/basket/BasketPage";
 import { addCase } from "../../main/web/storefront/basket/cases";
 import { usePriceQuote } from "../../main/web/storefront/basket/usePriceQuote";
 import { AwaitingPayment } from "../../main/web/storefront/order/AwaitingPayment";
+import { OrderSummary } from "../../main/web/storefront/order/OrderSummary";
 import { startSession } from "../../main/web/storefront/order/paymentSession";
 import { placeOrder } from "../../main/web/storefront/order/placeOrder";
 
@@ -241,6 +242,49 @@ test("a mixed case is ordered as its bottles, at the quoted total", async () => 
     ],
     cases: [{ caseId: "trio", quantity: 1 }],
   });
+});
+
+const amountsIn = (selector: string) =>
+  [...root.querySelectorAll(selector)].map((it) => it.textContent.match(/\d[\d,]+/)?.[0]);
+
+test("the basket's lines add up to its subtotal", async () => {
+  basketCases.set([{ mixedCase: trio, quantity: 2 }]);
+
+  await showBasket();
+
+  expect(amountsIn(".line > :is(span, .case-price):last-child")).toEqual([
+    "540,000",
+    "180,000",
+    "50,000",
+  ]);
+  expect(amountsIn(".case-price small:last-child")).toEqual(["480,000"]);
+  expect(amountsIn(".sum dd")[0]).toBe("770,000");
+});
+
+test("an order shows a mixed case with its wines, and offers each removal once", async () => {
+  const parts = ["barolo", "chablis"].map((productId) => ({ productId, quantity: 1 }));
+  const withCase = {
+    ...order,
+    placedAt: "2027-01-06T00:00:00Z",
+    lines: [
+      { productId: "barolo", name: "Barolo", unitPrice: 90_000, quantity: 3 },
+      { productId: "chablis", name: "Chablis", unitPrice: 50_000, quantity: 1 },
+    ],
+    cases: [{ caseId: "duo", name: { en: "Duo" }, quantity: 1, price: 120_000, parts }],
+  } as Order;
+
+  await act(() =>
+    render(<OrderSummary order={withCase} reload={async () => {}} wines={[]} refunds={[]} />, root),
+  );
+
+  const labelsIn = (selector: string) =>
+    [...root.querySelectorAll(selector)]
+      .filter((it) => !it.closest("dialog"))
+      .map((it) => it.textContent);
+  expect(labelsIn(".line .name")).toEqual(["Duo", "Barolo"]);
+  expect(labelsIn(".ordered-case a")).toEqual(["1 × Barolo", "1 × Chablis"]);
+  expect(amountsIn(".line > span:last-child")).toEqual(["140,000", "180,000"]);
+  expect(labelsIn(".line button")).toEqual(["Remove case", "Remove item", "Remove bottles"]);
 });
 
 test("singles and mixed cases share their stock", async () => {

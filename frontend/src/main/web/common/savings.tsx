@@ -1,5 +1,5 @@
 import type { Api, Order } from "./api";
-import { money, number } from "./format";
+import { money } from "./format";
 import { localized } from "./language";
 
 /** Returns the part of an order's discount that is not a saving: its promo code and goodwill. */
@@ -19,7 +19,3 @@ export const Savings = ({ of: savings = [], format = money }: Props) => (
     ))}
   </>
 );
-
-/** Lists an order's mixed cases, such as "2 × Tour of Italy". Their bottles are among its lines. */
-export const casesOf = ({ cases = [] }: Order) =>
-  cases.map(({ name, quantity }) => `${number(quantity)} × ${localized(name)}`).join(", ");

@@ -1,13 +1,13 @@
+import type { Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { now } from "../../common/clock";
 import { day, deadline, longDay, ordinal, time } from "../../common/format";
 import { OrderTotal } from "../../common/OrderTotal";
 import { useLoaded } from "../../common/useLoaded";
-import type { Participation, Saga } from "../api";
+import type { Participation } from "../api";
 import { Board } from "../Board";
 import { emailColumns } from "../EmailsPage";
-import { useTitles } from "../order/lineTitles";
-import { listedLinesOf, OrderLink } from "../order/OrdersPage";
+import { OrderLink, useItemTexts } from "../order/OrdersPage";
 import { Rows } from "../Rows";
 import { Section } from "../Section";
 import { Since } from "../Since";
@@ -63,7 +63,7 @@ export function CustomerPage({ id }: { id: string }) {
           { title: text.placed, cell: ({ placedAt }) => <Since at={placedAt} /> },
           {
             title: text.wine,
-            cell: (order) => listedLinesOf(order).map((line) => <Line of={line} />),
+            cell: (order) => <Items of={order} />,
           },
           {
             title: text.state,
@@ -111,14 +111,13 @@ export function CustomerPage({ id }: { id: string }) {
   );
 }
 
-function Line({ of: line }: { of: Saga["lines"][number] }) {
-  const titleOf = useTitles([line]);
-  return (
-    <div class="wide-cell">
-      {titleOf(line) || text.wine} × {line.quantity}
-    </div>
-  );
-}
+const Items = ({ of: order }: { of: Order }) => (
+  <>
+    {useItemTexts(order).map((item) => (
+      <div class="wide-cell">{item}</div>
+    ))}
+  </>
+);
 
 function Participations({ of }: { of: string }) {
   const { data, isUnavailable } = useLoaded(

@@ -1,8 +1,10 @@
 import type { Order, Refund } from "../../common/api";
-import { boughtLinesOf, isNothingKept, sumOf } from "../../common/bought";
+import { isNothingKept, sumOf } from "../../common/bought";
 import { deadline, money, number } from "../../common/format";
+import { localized } from "../../common/language";
 import { hasEnded, isUnpaid } from "../../common/orderFacts";
-import { casesOf, promoDiscountOf, Savings } from "../../common/savings";
+import { boughtItemsOf } from "../../common/orderItems";
+import { promoDiscountOf, Savings } from "../../common/savings";
 import { Table } from "../Board";
 import { Section } from "../Section";
 import { text } from "../text";
@@ -13,16 +15,16 @@ const priced = (amount: number) => (amount > 0 ? money(amount) : "–");
 
 /** The lines of an order with their prices, the total, and what has become of the money. */
 export function Bill({ order, refunds }: { order: Order; refunds: Refund[] }) {
-  const lines = boughtLinesOf(order);
+  const { cases, singles } = boughtItemsOf(order);
   const counts = order.bought ? [text.unitsBought, text.unitsRefunded] : [text.lineQuantity];
-  const titleOf = useTitles(lines);
+  const titleOf = useTitles(singles);
   const refunded = sumOf(refunds, "amount");
   // A refund lowers the total of an order that is still active. An order that has ended keeps its
   // total.
   const isReduced = refunded > 0 && !hasEnded(order);
   return (
     <Section title={text.bill} span={7} aside={<Payment of={order} />}>
-      {lines.length > 0 && (
+      {cases.length + singles.length > 0 && (
         <Table label={text.bill}>
           <thead>
             <tr>
@@ -35,19 +37,36 @@ export function Bill({ order, refunds }: { order: Order; refunds: Refund[] }) {
             </tr>
           </thead>
           <tbody>
-            {lines.map((line) => (
+            {cases.map((item) => (
+              <tr key={item.caseId}>
+                <td>
+                  {localized(item.name)}
+                  <ul class="soft">
+                    {item.wines.map((line) => (
+                      <li key={line.productId}>
+                        {number(line.quantity)} × {titleOf(line)}
+                      </li>
+                    ))}
+                  </ul>
+                </td>
+                <td class="amount">{number(item.quantity)}</td>
+                {order.bought && <td class="amount">{number(item.refunded)}</td>}
+                <td class="amount">{priced(item.listPrice / item.quantity)}</td>
+                <td class="amount">{priced(item.amount)}</td>
+              </tr>
+            ))}
+            {singles.map((line) => (
               <tr key={line.productId}>
                 <td>{titleOf(line) || text.wine}</td>
                 <td class="amount">{number(line.quantity)}</td>
                 {order.bought && <td class="amount">{number(line.refunded)}</td>}
                 <td class="amount">{priced(line.unitPrice)}</td>
-                <td class="amount">{priced(line.kept?.amount ?? 0)}</td>
+                <td class="amount">{priced(line.amount)}</td>
               </tr>
             ))}
           </tbody>
         </Table>
       )}
-      {!!order.cases?.length && <p>{text.mixedCases.ordered({ cases: casesOf(order) })}</p>}
       <dl class="sum bill">
         {!isNothingKept(order) && <Total order={order} isReduced={isReduced} />}
         {!!order.keptForBox && (

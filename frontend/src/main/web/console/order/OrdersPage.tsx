@@ -1,5 +1,8 @@
+import type { Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
+import { localized } from "../../common/language";
 import { numberOf } from "../../common/orderFacts";
+import { splitByCase } from "../../common/orderItems";
 import { OrderTotal } from "../../common/OrderTotal";
 import { SearchForm, Select } from "../../common/SearchForm";
 import type { Saga } from "../api";
@@ -15,22 +18,32 @@ import { useTitles } from "./lineTitles";
 /** The last eight characters of an order's id, as customers see it. */
 export const shortId = (id: string) => numberOf({ id });
 
-function Wines({ lines }: { lines: Saga["lines"] }) {
+type WithLines = { lines: Saga["lines"]; bought?: Saga["lines"] } & Pick<Order, "cases">;
+
+/**
+ * Describes each item that an order still has, or that was bought if all are refunded. A mixed case
+ * has its wines in brackets.
+ */
+export function useItemTexts({ lines: kept, bought = [], cases }: WithLines) {
+  const lines = kept.length > 0 ? kept : bought;
   const titleOf = useTitles(lines);
-  const texts = lines.map((line) => {
+  const describe = (line: Saga["lines"][number]) => {
     const { quantity, left = quantity } = line;
     return `${titleOf(line) || text.wine} × ${left}${left < quantity ? ` (${text.ordered({ count: quantity })})` : ""}`;
-  });
-  return <>{texts.join(", ") || "–"}</>;
+  };
+  const items = splitByCase({ lines, cases });
+  return [
+    ...items.cases.map(
+      ({ name, quantity, wines }) =>
+        `${localized(name)} × ${quantity} (${wines.map(describe).join(", ")})`,
+    ),
+    ...items.singles.map(describe),
+  ];
 }
 
-type WithLines = { lines: Saga["lines"]; bought?: Saga["lines"] };
+const Wines = ({ of }: { of: WithLines }) => <>{useItemTexts(of).join(", ") || "–"}</>;
 
-/** The lines that an order still has, or those that were bought if all of them are refunded. */
-export const listedLinesOf = ({ lines, bought = [] }: WithLines) =>
-  lines.length > 0 ? lines : bought;
-
-export const winesOf = (order: WithLines) => <Wines lines={listedLinesOf(order)} />;
+export const winesOf = (order: WithLines) => <Wines of={order} />;
 
 export const OrderLink = ({ id }: { id: string }) => (
   <a href={`/console/orders/${id}`}>

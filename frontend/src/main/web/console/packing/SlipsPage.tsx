@@ -1,14 +1,15 @@
 import { useEffect, useState } from "preact/hooks";
-import type { Order, Store } from "../../common/api";
+import type { Order, OrderLine, Store } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Brand } from "../../common/Brand";
 import { Failure } from "../../common/Failure";
 import { longDay, time } from "../../common/format";
 import { getIfExists } from "../../common/getIfExists";
+import { localized } from "../../common/language";
+import { splitByCase } from "../../common/orderItems";
 import { Page } from "../../common/Page";
 import { retryWhenLimited } from "../../common/retryWhenLimited";
 import { useQuery } from "../../common/router";
-import { casesOf } from "../../common/savings";
 import { call, get } from "../../common/session";
 import { shop } from "../../common/shop";
 import { useAction } from "../../common/useAction";
@@ -130,25 +131,7 @@ const Slip = ({ order, of: { boxes, names, stores } }: { order: Order; of: Slips
     {order.hold && <p class="notice danger">{text.holdReasons[order.hold]}</p>}
     {order.status === "CANCELLED" && <p class="notice danger">{text.cancelledMeanwhile}</p>}
     <Recipient order={order} customer={names.get(order.customerId ?? "")} stores={stores} />
-    {!!order.cases?.length && <p>{text.mixedCases.ordered({ cases: casesOf(order) })}</p>}
-    <table class="table">
-      <thead>
-        <tr>
-          <th scope="col">{text.howMany}</th>
-          <th scope="col">{text.wine}</th>
-        </tr>
-      </thead>
-      <tbody>
-        {order.lines.map((line) => (
-          <tr>
-            <td>
-              <i /> <b>{line.quantity}</b>
-            </td>
-            <td>{lineTitleOf(line)}</td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <Contents of={order} />
     {[order, ...boxes.get(order.id)!.together].map((it) => (
       <GiftMessage key={it.id} of={it} />
     ))}
@@ -159,4 +142,48 @@ const Slip = ({ order, of: { boxes, names, stores } }: { order: Order; of: Slips
       {order.fulfilment?.type !== "PICKUP" && <p>{text.parcelOf}</p>}
     </footer>
   </article>
+);
+
+/** Lists the bottles of each mixed case under its name, and then the singles. */
+function Contents({ of: order }: { of: Order }) {
+  const { cases, singles } = splitByCase(order);
+  return (
+    <table class="table">
+      <thead>
+        <tr>
+          <th scope="col">{text.howMany}</th>
+          <th scope="col">{text.wine}</th>
+        </tr>
+      </thead>
+      {cases.map(({ name, quantity, wines }) => (
+        <Group
+          heading={text.mixedCases.ordered({ count: quantity, name: localized(name) })}
+          lines={wines}
+        />
+      ))}
+      {singles.length > 0 && (
+        <Group heading={cases.length > 0 && text.mixedCases.otherItems} lines={singles} />
+      )}
+    </table>
+  );
+}
+
+const Group = ({ heading, lines }: { heading: string | false; lines: OrderLine[] }) => (
+  <tbody>
+    {heading && (
+      <tr>
+        <th scope="rowgroup" colSpan={2}>
+          {heading}
+        </th>
+      </tr>
+    )}
+    {lines.map((line) => (
+      <tr>
+        <td>
+          <i /> <b>{line.quantity}</b>
+        </td>
+        <td>{lineTitleOf(line)}</td>
+      </tr>
+    ))}
+  </tbody>
 );

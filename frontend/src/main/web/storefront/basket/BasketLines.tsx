@@ -10,7 +10,7 @@ import { useLoaded } from "../../common/useLoaded";
 import { titleOf } from "../../common/wineTexts";
 import { messages } from "../../messages";
 import { orderTexts, savingTexts } from "../../messages/later";
-import { CaseContents, CasePicture, CasePrice } from "../shelf/MixedCases";
+import { CaseContents, CasePicture, volumeOf } from "../shelf/MixedCases";
 import { Quantity } from "../Quantity";
 import {
   basketCases,
@@ -100,8 +100,22 @@ function CaseLine({ line, cases, reserved }: LineProps<BasketCase>) {
           onRemove={() => updateCase(mixedCase, 0)}
         />
       </div>
-      {!isSoldOut && <CasePrice of={mixedCase} quantity={quantity} />}
+      {!isSoldOut && <CaseAmount line={line} />}
     </li>
+  );
+}
+
+/** Like every line, a case adds its list price to the subtotal, and the sum has its saving. */
+function CaseAmount({ line: { mixedCase, quantity } }: { line: BasketCase }) {
+  const { price, listPrice } = mixedCase;
+  return (
+    <p class="case-price">
+      {money(listPrice * quantity)}
+      <PerLitre price={listPrice} of={volumeOf(mixedCase)} />
+      {price < listPrice && (
+        <small>{savingTexts.afterSaving({ price: money(price * quantity) })}</small>
+      )}
+    </p>
   );
 }
 

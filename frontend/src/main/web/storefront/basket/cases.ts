@@ -18,10 +18,10 @@ export const updateCase = (mixedCase: MixedCase, quantity = quantityOfCase(mixed
       .filter((it) => it.quantity > 0),
   );
 
-export function addCase(mixedCase: MixedCase) {
+export function addCase(mixedCase: MixedCase, quantity = 1) {
   const there = quantityOfCase(mixedCase);
-  if (there > 0) updateCase(mixedCase, there + 1);
-  else save([...basketCases.get(), { mixedCase, quantity: 1 }]);
+  if (there > 0) updateCase(mixedCase, there + quantity);
+  else save([...basketCases.get(), { mixedCase, quantity }]);
 }
 
 export const isCaseInStock = ({ mixedCase: { archived, available, parts } }: BasketCase) =>

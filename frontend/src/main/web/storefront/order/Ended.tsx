@@ -61,11 +61,16 @@ export function Ended({ order, entries, refunds }: Props) {
             {orderTexts.basket.back}
           </a>
         )}
-        {!isInBasket && line && order.lines.length === 1 && (
-          <a class="button primary" href={`/products/${line.productId}`}>
-            {wine && wine.available > 0 ? text.orderAgain({ left: wine.available }) : text.showWine}
-          </a>
-        )}
+        {!isInBasket &&
+          line &&
+          order.lines.length === 1 &&
+          !(order.cases ?? order.requestedCases) && (
+            <a class="button primary" href={`/products/${line.productId}`}>
+              {wine && wine.available > 0
+                ? text.orderAgain({ left: wine.available })
+                : text.showWine}
+            </a>
+          )}
         <a class="button" href="/">
           {messages.status.otherWines}
         </a>

@@ -1,7 +1,7 @@
 import { placeIn } from "../../common/address";
 import type { Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
-import { boughtLinesOf } from "../../common/bought";
+import { boughtItemsOf, titledItems } from "../../common/orderItems";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
 import { day, money } from "../../common/format";
@@ -12,7 +12,6 @@ import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded, type Loaded } from "../../common/useLoaded";
 import { user } from "../../common/user";
-import { orderedTitleOf } from "../../common/wineTexts";
 import { loginTexts, orderTexts } from "../../messages/later";
 import { LoginLinkForm } from "../account/LoginLink";
 import { Unloaded } from "../Unloaded";
@@ -79,8 +78,8 @@ function Offer({ order, onDecided }: { order: Order; onDecided: () => Promise<vo
         <strong>{name}</strong>, {day(order.placedAt)}, {money(order.total)}
       </p>
       <p>
-        {boughtLinesOf(order)
-          .map((line) => `${orderedTitleOf(line)} × ${line.quantity}`)
+        {titledItems(boughtItemsOf(order))
+          .map(({ title, quantity }) => `${title} × ${quantity}`)
           .join(", ")}
       </p>
       {fulfilment?.address && (

@@ -6,6 +6,7 @@ import type { Order, OrderLine, WithdrawalReason, Withdrawals } from "../../comm
 import { now } from "../../common/clock";
 import { Failure } from "../../common/Failure";
 import { longDay, money } from "../../common/format";
+import { singlesOf } from "../../common/orderItems";
 import { WithdrawalReasonField } from "../../common/WithdrawalReasonField";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
@@ -80,7 +81,7 @@ export function LineWithdrawal({ order, reload, line, of }: Props) {
           order={order}
           line={line}
           max={left}
-          initial={left}
+          initial={Math.min(left, singlesOf(order, line) || left)}
           label={isInShop ? text.inShop.button : text.button}
           confirm={isInShop ? text.inShop.confirm : text.confirm}
           title={(isInShop ? text.inShop.title : text.title)({ wine: orderedTitleOf(line) })}

@@ -1,22 +1,25 @@
 import type { ComponentChildren } from "preact";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import { delivery, offerTexts, orderTexts, savingTexts } from "../../messages/later";
+import { delivery, offerTexts, orderTexts } from "../../messages/later";
 import { placeIn } from "../../common/address";
 import type { Order, Refund, Wine } from "../../common/api";
-import { type BoughtLine, boughtLinesOf, isNothingKept, sumOf } from "../../common/bought";
+import { type BoughtLine, isNothingKept, sumOf } from "../../common/bought";
 import { ChangeAddress, hasOpenAddress } from "../../common/ChangeAddress";
 import { amount, longDay, money, time } from "../../common/format";
 import { localized } from "../../common/language";
 import { Label } from "../../common/pictures";
-import { casesOf, promoDiscountOf, Savings } from "../../common/savings";
+import { boughtItemsOf, type BoughtItems } from "../../common/orderItems";
+import { promoDiscountOf, Savings } from "../../common/savings";
 import { shop } from "../../common/shop";
 import { useLoaded } from "../../common/useLoaded";
+import { CancelCaseButton } from "./CancelCaseButton";
 import { CancelLineButton } from "./CancelLineButton";
 import { hasEnded, unitsOf } from "../../common/orderFacts";
 import { LineWithdrawal, useWithdrawals } from "./LineWithdrawal";
 import { Invoices } from "./Invoices";
 import { OrderAgain } from "./OrderAgain";
+import { OrderedCase } from "./OrderedCase";
 import type { OrderProps } from "./OrderProps";
 import { orderedTitleOf, titleOf } from "../../common/wineTexts";
 import { InBox } from "./Box";
@@ -38,21 +41,31 @@ export function OrderSummary({
     !order.replaces &&
     !order.sentToCellarAt &&
     ["NOTPAYED", "PREPARING", "READY"].includes(order.status);
+  const { cases, singles } = boughtItemsOf(order);
+  // The actions on a wine cover all its bottles. They are with its singles, or else its first case.
+  const linesWithActions = [...singles, ...cases.flatMap((it) => it.wines)];
+  const actionsOf = (line: BoughtLine) =>
+    line.kept &&
+    line === linesWithActions.find((it) => it.kept === line.kept) && (
+      <>
+        {canCancelLines && <CancelLineButton order={order} reload={reload} line={line.kept} />}
+        <LineWithdrawal order={order} reload={reload} line={line.kept} of={withdrawals} />
+      </>
+    );
   return (
     <aside class="stack" aria-label={text.summary}>
       <ul class="stack">
-        {boughtLinesOf(order).map((line) => (
+        {cases.map((item) => (
+          <OrderedCase key={item.caseId} of={item} actionsOf={actionsOf}>
+            {canCancelLines && <CancelCaseButton order={order} reload={reload} of={item} />}
+          </OrderedCase>
+        ))}
+        {singles.map((line) => (
           <Line key={line.productId} line={line} wines={wines}>
-            {line.kept && canCancelLines && (
-              <CancelLineButton order={order} reload={reload} line={line.kept} />
-            )}
-            {line.kept && (
-              <LineWithdrawal order={order} reload={reload} line={line.kept} of={withdrawals} />
-            )}
+            {actionsOf(line)}
           </Line>
         ))}
       </ul>
-      {!!order.cases?.length && <p>{savingTexts.orderedCases({ cases: casesOf(order) })}</p>}
       {canCancelLines && !!order.minimumBottles && (
         <p class="soft">{offerTexts.keepsMinimum({ count: order.minimumBottles })}</p>
       )}
@@ -127,12 +140,12 @@ export function OrderSummary({
 }
 
 /**
- * Whether "Order again" is offered. An ended order with one wine does not need it, because its
+ * Whether "Order again" is offered. An ended order with one single wine does not need it, because its
  * status links to that wine.
  */
 const canBeReordered = (order: Order) =>
   hasEnded(order)
-    ? order.lines.length > 1
+    ? order.lines.length > 1 || !!(order.cases ?? order.requestedCases)
     : ["SHIPPING", "DELIVERED", "COLLECTED"].includes(order.status) && order.lines.length > 0;
 
 const vatPercentOf = ({ conditions }: Order) => conditions?.vatPercent ?? 0;
@@ -198,7 +211,11 @@ function RefundSums({ refunds }: { refunds: Refund[] }) {
   );
 }
 
-type LineProps = { line: BoughtLine; wines: Wine[]; children: ComponentChildren };
+type LineProps = {
+  line: BoughtItems["singles"][number];
+  wines: Wine[];
+  children: ComponentChildren;
+};
 
 function Line({ line, wines, children }: LineProps) {
   const loadedWine = wines.find(({ id }) => id === line.productId);
@@ -236,7 +253,7 @@ function Line({ line, wines, children }: LineProps) {
         )}
         {children}
       </div>
-      {!!line.kept?.amount && <span>{amount(line.kept.amount)}</span>}
+      {line.amount > 0 && <span>{amount(line.amount)}</span>}
     </li>
   );
 }

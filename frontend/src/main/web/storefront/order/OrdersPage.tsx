@@ -3,8 +3,10 @@ import { apiPath } from "../../common/apiPath";
 import { boughtLinesOf } from "../../common/bought";
 import { useSecondsLeft } from "../../common/Countdown";
 import { day, duration } from "../../common/format";
+import { localized } from "../../common/language";
 import { useChanges } from "../../common/live";
 import { bottlesOf } from "../../common/orderFacts";
+import { boughtItemsOf } from "../../common/orderItems";
 import { OrderTotal } from "../../common/OrderTotal";
 import { Label } from "../../common/pictures";
 import { useLoaded } from "../../common/useLoaded";
@@ -16,6 +18,7 @@ import { PasskeyOffer } from "../account/Passkeys";
 import { Unloaded } from "../Unloaded";
 import { GuestOrders } from "./GuestOrders";
 import { OrderAgain } from "./OrderAgain";
+import { OrderedCasePicture } from "./OrderedCase";
 
 /** The customer's orders. Those that have to be paid come first. */
 export function OrdersPage() {
@@ -50,15 +53,24 @@ export function OrdersPage() {
 function Row({ order }: { order: Order }) {
   const lines = boughtLinesOf(order);
   const refunded = bottlesOf({ lines: lines.map((it) => ({ ...it, quantity: it.refunded })) });
-  const first = lines[0];
+  const { cases, singles } = boughtItemsOf(order);
+  const firstCase = cases[0];
+  const first = firstCase ? undefined : singles[0];
   const { data: wine } = useLoaded(first && apiPath("/api/products/{id}", { id: first.productId }));
-  const more = lines.length - 1;
+  const wineTitle = wine ? titleOf(wine) : first && orderedTitleOf(first);
+  const more = cases.length + singles.length - 1;
   return (
     <li class="line">
-      {wine ? <Label of={wine} /> : <span class="label-to-come" />}
+      {firstCase ? (
+        <OrderedCasePicture id={firstCase.caseId} />
+      ) : wine ? (
+        <Label of={wine} />
+      ) : (
+        <span class="label-to-come" />
+      )}
       <div>
         <a class="name" href={`/orders/${order.id}`}>
-          {wine ? titleOf(wine) : first ? orderedTitleOf(first) : orderTexts.withdrawal.allBack}{" "}
+          {firstCase ? localized(firstCase.name) : (wineTitle ?? orderTexts.withdrawal.allBack)}{" "}
           {more > 0 && orderTexts.orders.andMore({ count: more })}
         </a>
         <p class="soft">

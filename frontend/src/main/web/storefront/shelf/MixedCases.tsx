@@ -102,18 +102,23 @@ export const CaseContents = ({ of: { parts } }: { of: MixedCase }) => (
   </ul>
 );
 
-export function CasePrice({ of, quantity = 1 }: { of: MixedCase; quantity?: number }) {
-  const { price, listPrice, parts } = of;
-  const ml = parts.reduce(
+/** Returns the volume of a case in the form that a price per litre needs. */
+export const volumeOf = ({ parts }: MixedCase) => ({
+  bottleMl: parts.reduce(
     (sum, it) => sum + it.quantity * it.product.packSize * it.product.bottleMl,
     0,
-  );
+  ),
+  packSize: 1,
+});
+
+function CasePrice({ of }: { of: MixedCase }) {
+  const { price, listPrice } = of;
   return (
     <p class="case-price">
-      {money(price * quantity)}
-      <PerLitre price={price} of={{ bottleMl: ml, packSize: 1 }} />
+      {money(price)}
+      <PerLitre price={price} of={volumeOf(of)} />
       {price < listPrice && (
-        <small class="soft">{text.separately({ price: money(listPrice * quantity) })}</small>
+        <small class="soft">{text.separately({ price: money(listPrice) })}</small>
       )}
     </p>
   );

@@ -59,6 +59,9 @@ class DiscountPagesIT extends ConsoleTest {
         checkOut();
         assertThat(link("Basket (4)")).isVisible();
         assertThat(saving(mixedCase)).containsText("20,000");
+        assertThat(page.locator(".case-line .case-price"))
+                .hasText(Pattern.compile("^150,000 won.*130,000 won after the case saving"));
+        assertThat(page.locator(".sum > div").first()).containsText("450,000");
         assertAccessible(search, "/basket");
         page.getByLabel("Promo code").fill(code);
         button("Apply").click();
@@ -70,15 +73,54 @@ class DiscountPagesIT extends ConsoleTest {
         button("Pay").click();
 
         assertThat(heading("Thank you! Your order is confirmed")).isVisible();
-        assertThat(page.getByText("1 × " + mixedCase)).isVisible();
+        assertThat(page.locator("aside .line")).containsText(new String[] {"150,000", "300,000"});
+        assertThat(page.locator(".ordered-case")).containsText(mixedCase);
+        assertThat(page.locator(".ordered-case li > a"))
+                .containsText(new String[] {"1 × ", "1 × "});
         assertThat(saving(rule)).containsText("60,000");
         assertThat(page.locator(".sum > div:has-text('Coupon') dd"))
                 .hasText(Pattern.compile("−\\D*5,000"));
         assertThat(link("Basket")).isHidden();
 
-        openAsAdministrator("/console/orders/" + idInAddress());
+        var id = idInAddress();
+        openAsAdministrator("/console/orders/" + id);
         assertThat(saving(rule)).containsText("60,000");
         assertThat(saving(mixedCase)).containsText("20,000");
+        assertThat(row(mixedCase).first()).containsText("150,000");
+        open("/console/packing/slips?order=" + id);
+        assertThat(page.locator(".slip tbody th"))
+                .hasText(new String[] {"Mixed case: 1 × " + mixedCase, "Other items"});
+        assertThat(page.locator(".slip td b")).hasText(new String[] {"1", "1", "3"});
+    }
+
+    @Test
+    void a_mixed_case_is_removed_and_ordered_again_as_one_item() {
+        createCase();
+        logIn();
+        open("/?q=" + mixedCase);
+        checkOut();
+        page.locator(".case-line input").fill("2");
+        page.locator("[name=place][value='" + PICKUP.get("storeId") + "']").check();
+        page.getByLabel("old enough to buy alcohol").check();
+        button("Order and pay 260,000 won").click();
+        button("Pay").click();
+        assertThat(heading("Thank you! Your order is confirmed")).isVisible();
+        var id = idInAddress();
+
+        button("Remove case").click();
+        assertThat(dialog()).containsText("We will refund 130,000 won");
+        assertThat(dialog().locator(".warning")).hasCount(0);
+        button(dialog(), "Remove case").click();
+        assertThat(page.locator(".ordered-case")).containsText("1 case, 130,000 won");
+        assertAccessible("/orders/" + id);
+
+        merchant.post(
+                "/api/orders/" + id + "/cancellation",
+                Map.of("message", "Corked.", "reason", "Corked"));
+        open("/orders/" + id);
+        button("Order again").click();
+        assertThat(page.locator(".lines > li")).containsText(new String[] {mixedCase});
+        assertThat(button("Order and pay 130,000 won")).isVisible();
     }
 
     @Test
