@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import com.winemall.audit.Check;
 import com.winemall.audit.SubjectKind;
 import com.winemall.audit.order.NoticedDataLoss;
+import com.winemall.orchestrator.audit.rules.FactFilter;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.OffsetDateTime;

@@ -1,8 +1,6 @@
 package com.winemall.orchestrator.audit;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
-import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
@@ -16,8 +14,7 @@ import com.winemall.audit.order.NoticedDataLoss;
 import com.winemall.audit.order.OrderFindings;
 import com.winemall.contracts.OrderId;
 import com.winemall.starter.IdGenerator;
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +45,16 @@ class AuditFindingRepository {
             from audit_finding
             """
                     + OF_KNOWN_RULES;
+
+    private static final RecordMapper<Finding> FINDINGS =
+            RecordMapper.of(Finding.class)
+                    .flatten(Finding.Acknowledgement.class, Finding.RepairRun.class)
+                    .rename("ruleId", "rule")
+                    .rename("acknowledgement.by", "acknowledged_by")
+                    .rename("acknowledgement.at", "acknowledged_at")
+                    .rename("repair.name", "repair")
+                    .rename("repair.by", "repaired_by")
+                    .rename("repair.at", "repaired_at");
 
     private final JdbcClient jdbc;
     private final IdGenerator ids;
@@ -137,9 +144,7 @@ class AuditFindingRepository {
 
     /// Returns the findings that are open or acknowledged.
     List<Finding> unresolved() {
-        return jdbc.sql(SELECT + "and resolved_at is null")
-                .query(AuditFindingRepository::read)
-                .list();
+        return jdbc.sql(SELECT + "and resolved_at is null").query(FINDINGS).list();
     }
 
     OrderFindings orderFindings(Set<NoticedDataLoss> audited) {
@@ -162,10 +167,7 @@ class AuditFindingRepository {
     }
 
     Optional<Finding> find(UUID id) {
-        return jdbc.sql(SELECT + "and id = :id")
-                .param("id", id)
-                .query(AuditFindingRepository::read)
-                .optional();
+        return jdbc.sql(SELECT + "and id = :id").param("id", id).query(FINDINGS).optional();
     }
 
     /// Lists the newest findings first.
@@ -173,7 +175,7 @@ class AuditFindingRepository {
         return jdbc.sql(SELECT + andHas(status) + " order by id desc offset :offset limit :size")
                 .param("offset", offset)
                 .param("size", size)
-                .query(AuditFindingRepository::read)
+                .query(FINDINGS)
                 .list();
     }
 
@@ -220,27 +222,5 @@ class AuditFindingRepository {
                 .param("by", by)
                 .param("now", utc(clock.instant()))
                 .update();
-    }
-
-    private static Finding read(ResultSet row, int number) throws SQLException {
-        var reason = row.getString("reason");
-        var repair = row.getString("repair");
-        return new Finding(
-                row.getObject("id", UUID.class),
-                AuditRule.valueOf(row.getString("rule")),
-                row.getObject("subject", UUID.class),
-                row.getString("detail"),
-                instant(row, "found_at"),
-                reason == null
-                        ? null
-                        : new Finding.Acknowledgement(
-                                reason,
-                                row.getString("acknowledged_by"),
-                                instant(row, "acknowledged_at")),
-                repair == null
-                        ? null
-                        : new Finding.RepairRun(
-                                repair, row.getString("repaired_by"), instant(row, "repaired_at")),
-                instantOrNull(row, "resolved_at"));
     }
 }

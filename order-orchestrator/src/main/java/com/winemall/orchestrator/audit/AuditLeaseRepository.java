@@ -3,6 +3,7 @@ package com.winemall.orchestrator.audit;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.audit.order.AuditTimingApi.AuditTiming;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
@@ -68,7 +69,7 @@ class AuditLeaseRepository {
                                or :isAfterDataLoss and leased_until <= now() - :distance::interval
                                or :isScheduled and due_at <= :now
                                   and (is_awaited or due_at <= :now - :postponement::interval))
-                        returning lease, running
+                        returning lease, running as kind
                         """)
                 .param(
                         "least",
@@ -81,10 +82,7 @@ class AuditLeaseRepository {
                 .param(
                         "postponement",
                         (timing.isReleaseStarting() ? POSTPONEMENT_MAX : Duration.ZERO).toString())
-                .query((row, _) ->
-                        new Job(
-                                row.getObject("lease", UUID.class),
-                                AuditKind.valueOf(row.getString("running"))))
+                .query(RecordMapper.of(Job.class))
                 .optional();
     }
 

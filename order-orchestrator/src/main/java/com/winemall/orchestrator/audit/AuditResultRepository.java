@@ -4,13 +4,12 @@ import static com.winemall.starter.database.jdbc.SqlArrays.booleans;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.audit.AuditRule;
 import com.winemall.audit.Check;
 import com.winemall.audit.SubjectKind;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -90,20 +89,14 @@ class AuditResultRepository {
                         .optional();
         var ranAt =
                 jdbc.sql("select ran_at from shop_audit where ran_at is not null")
-                        .query(OffsetDateTime.class)
-                        .optional()
-                        .map(OffsetDateTime::toInstant);
+                        .query(RecordMapper.column(Instant.class))
+                        .optional();
         var checks =
                 jdbc.sql(
-                                "select rule, holds, detail from shop_audit_check "
+                                "select rule as rule_id, holds, detail, null as offenders from shop_audit_check "
                                         + AuditFindingRepository.OF_KNOWN_RULES
                                         + "order by position")
-                        .query((row, _) ->
-                                new Check(
-                                        AuditRule.valueOf(row.getString("rule")),
-                                        row.getBoolean("holds"),
-                                        row.getString("detail"),
-                                        null))
+                        .query(RecordMapper.of(Check.class))
                         .list();
         return new Findings(ranAt.orElse(null), checks, percent.orElse(null));
     }

@@ -3,7 +3,7 @@ package com.winemall.orchestrator.audit;
 import com.winemall.audit.Repair;
 import com.winemall.audit.RepairKind;
 import com.winemall.contracts.OrderId;
-import com.winemall.orchestrator.saga.MessageRecoveryService;
+import com.winemall.orchestrator.saga.execution.MessageRecoveryService;
 import java.util.List;
 import org.springframework.stereotype.Component;
 

@@ -4,6 +4,9 @@ import static java.util.stream.Collectors.joining;
 
 import com.winemall.audit.Check;
 import com.winemall.audit.Violation;
+import com.winemall.orchestrator.audit.rules.FactFilter;
+import com.winemall.orchestrator.audit.rules.FactReader;
+import com.winemall.orchestrator.audit.rules.ReadModelRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

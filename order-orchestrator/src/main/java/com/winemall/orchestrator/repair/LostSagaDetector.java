@@ -9,6 +9,7 @@ import com.winemall.audit.Violation;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.starter.database.dataloss.DataLossService;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +70,7 @@ class LostSagaDetector implements Comparison {
                 .update();
         var lost =
                 jdbc.sql("select order_id from lost_saga order by order_id")
-                        .query((row, _) -> row.getObject("order_id", UUID.class))
+                        .query(RecordMapper.column(UUID.class))
                         .list();
         return Check.of(
                 RULE,
@@ -95,7 +96,7 @@ class LostSagaDetector implements Comparison {
     Optional<OrderPlaced> placementOf(OrderId id) {
         return jdbc.sql("select order_placed from lost_saga where order_id = :id")
                 .param("id", id.value())
-                .query((row, _) -> json.readValue(row.getString("order_placed"), OrderPlaced.class))
+                .query(RecordMapper.column(OrderPlaced.class))
                 .optional();
     }
 }

@@ -16,8 +16,8 @@ import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.orchestrator.saga.Saga;
 import com.winemall.orchestrator.saga.Saga.Cancellation;
-import com.winemall.orchestrator.saga.SagaRepairHandler;
 import com.winemall.orchestrator.saga.SagaState;
+import com.winemall.orchestrator.saga.execution.SagaRepairHandler;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.clients.ServiceClientFactory;
 import java.time.Clock;
@@ -229,7 +229,7 @@ class OrderRepair implements Repair {
                                     null,
                                     endedBy == null ? message : null,
                                     clock.instant())
-                            .without(order == null ? null : order.writtenOff());
+                            .withWrittenOff(order == null ? null : order.writtenOff());
             sagas.cancelPaused(
                     placed, cancellation, order == null ? 0 : order.sagaVersion(), operator);
             participants.endOrder(placed.orderId(), placed.customerId(), placed.lines(), message);

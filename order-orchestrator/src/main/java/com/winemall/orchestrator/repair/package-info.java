@@ -1,5 +1,5 @@
 /// Repairs orders that are inconsistent across services (ADR 15). Start with [OrderRepair].
-@ApplicationModule(allowedDependencies = {"saga"})
+@ApplicationModule(allowedDependencies = {"saga", "saga::execution"})
 @NullMarked
 package com.winemall.orchestrator.repair;
 

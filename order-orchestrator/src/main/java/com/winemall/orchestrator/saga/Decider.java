@@ -71,6 +71,11 @@ import org.springframework.stereotype.Component;
 @Component
 public final class Decider {
 
+    public static final String REPAIR_NOTE = "repair of a finding of the audit";
+
+    /// Consumers ignore an outcome unless its version exceeds every version already published.
+    private static final int LOST_VERSIONS_MAX = 1_000;
+
     private final Map<Integer, SagaDefinition> definitions;
     private final int newestVersion;
     private final SagaTimes times;
@@ -117,8 +122,53 @@ public final class Decider {
         };
     }
 
-    /// The definition the saga was started with.
-    SagaDefinition definitionOf(Saga saga) {
+    /// The definition the saga was started with. Ends a saga as paid, in any state. The prices
+    /// apply if it has none yet.
+    public Decision repairAsPaid(
+            Saga saga,
+            Saga.Reservation prices,
+            long discount,
+            long seenVersion,
+            String actor,
+            Instant now) {
+        var paid = reset(saga, seenVersion).repairedAsPaid(prices, discount);
+        var entry = LogEntry.ofOperator(paid, null, "REPAIR: " + REPAIR_NOTE, actor, now);
+        return new Decision(paid, Decision.Verdict.CHANGED, List.of(), List.of(entry));
+    }
+
+    /// Cancels a saga in any state and pauses it. Resuming it compensates all steps.
+    public Decision repairAsCanceled(
+            Saga saga,
+            Saga.Cancellation cancellation,
+            long seenVersion,
+            String actor,
+            Instant now) {
+        var transition = new Transition(reset(saga, seenVersion), definitionOf(saga), times, now);
+        transition
+                .log()
+                .add(
+                        new OperatorRequest(
+                                saga.orderId(),
+                                SagaMessage.OperatorAction.CANCEL,
+                                actor,
+                                REPAIR_NOTE,
+                                null));
+        transition.cancel(cancellation);
+        return transition.changed();
+    }
+
+    private Saga reset(Saga saga, long seenVersion) {
+        var allSteps =
+                definitionOf(saga).steps().stream()
+                        .filter(step ->
+                                step.kind() != Step.Kind.CHECK && step.condition().test(saga))
+                        .map(Step::name)
+                        .toList();
+        return saga.resetForRepair(
+                allSteps, Math.max(saga.version(), seenVersion) + LOST_VERSIONS_MAX);
+    }
+
+    public SagaDefinition definitionOf(Saga saga) {
         return Objects.requireNonNull(
                 definitions.get(saga.definitionVersion()),
                 () -> "no definition of version " + saga.definitionVersion());
@@ -309,7 +359,7 @@ public final class Decider {
                                             request.note(),
                                             request.message(),
                                             transition.now())
-                                    .without(request.writtenOff()));
+                                    .withWrittenOff(request.writtenOff()));
             case ROLLBACK_COMMIT, ROLLBACK_COUPON, ROLLBACK_STOCK, ORDER_CANCELED -> {}
         }
     }

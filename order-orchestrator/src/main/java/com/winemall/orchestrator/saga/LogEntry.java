@@ -105,7 +105,7 @@ public record LogEntry(
     /// Creates the entry for a lost event that a repair has republished.
     ///
     /// @param at the original event time, which precedes the entries added since
-    static LogEntry republished(Saga saga, Message event, Instant at) {
+    public static LogEntry republished(Saga saga, Message event, Instant at) {
         return of(Kind.ORDER, saga, REPUBLISHED, null, event, at);
     }
 

@@ -15,6 +15,7 @@ import com.winemall.contracts.Shortage;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.reply.StockReply.StockReserved;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// @param paused whether an operator has paused the saga, which then sends no commands
 /// @param orderVersion the version of the newest order event applied
 /// @param version the saga version, incremented on each change
+@RecordBuilder
 public record Saga(
         int definitionVersion,
         OrderPlaced order,
@@ -50,7 +52,8 @@ public record Saga(
         @Nullable Cancellation cancellation,
         boolean paused,
         long orderVersion,
-        long version) {
+        long version)
+        implements SagaBuilder.With {
 
     public Saga {
         startedSteps = List.copyOf(startedSteps);
@@ -78,42 +81,23 @@ public record Saga(
 
     /// Pauses the saga with these steps started, and discards its pending command and cancellation.
     Saga resetForRepair(List<String> steps, long newVersion) {
-        return new Saga(
-                definitionVersion,
-                order,
-                state,
-                steps,
-                /* pending= */ null,
-                /* dueAt= */ null,
-                /* lastRepliedCommand= */ null,
-                reservation,
-                discount,
-                promoCodeMinimum,
-                paymentDueAt,
-                /* cancellation= */ null,
-                /* paused= */ true,
-                orderVersion,
-                newVersion);
+        return with().startedSteps(steps)
+                .pending(null)
+                .dueAt(null)
+                .lastRepliedCommand(null)
+                .cancellation(null)
+                .paused(true)
+                .version(newVersion)
+                .build();
     }
 
     /// Ends a [reset][#resetForRepair] saga as paid. The fallbacks apply if it has no prices yet.
     Saga repairedAsPaid(Reservation fallback, long fallbackDiscount) {
-        return new Saga(
-                definitionVersion,
-                order,
-                SagaState.ORDER_PAID,
-                startedSteps,
-                pending,
-                dueAt,
-                lastRepliedCommand,
-                reservation == null ? fallback : reservation,
-                paymentDueAt == null ? fallbackDiscount : discount,
-                promoCodeMinimum,
-                paymentDueAt,
-                cancellation,
-                /* paused= */ false,
-                orderVersion,
-                version);
+        return with().state(SagaState.ORDER_PAID)
+                .reservation(reservation == null ? fallback : reservation)
+                .discount(paymentDueAt == null ? fallbackDiscount : discount)
+                .paused(false)
+                .build();
     }
 
     public OrderId orderId() {
@@ -181,13 +165,10 @@ public record Saga(
     /// @param direction whether the command executes or compensates the step
     /// @param attempts the number of times sent; 0 if the saga was paused before the first attempt
     /// @param since when the command became pending
+    @RecordBuilder
     public record Pending(
-            CommandId commandId, String step, Direction direction, int attempts, Instant since) {
-
-        Pending with(int newAttempts, Instant newSince) {
-            return new Pending(commandId, step, direction, newAttempts, newSince);
-        }
-    }
+            CommandId commandId, String step, Direction direction, int attempts, Instant since)
+            implements SagaPendingBuilder.With {}
 
     /// The units that product-service holds for the order.
     ///
@@ -197,12 +178,14 @@ public record Saga(
     /// @param promoCodeEligibleProductIds the wines that the redeemed promo code discounts; null
     ///   for all
     @JsonInclude(JsonInclude.Include.NON_NULL)
+    @RecordBuilder
     public record Reservation(
             List<PricedLine> lines,
             Instant heldUntil,
             boolean fromBackorder,
             @Nullable PriceTerms priceTerms,
-            @Nullable List<ProductId> promoCodeEligibleProductIds) {
+            @Nullable List<ProductId> promoCodeEligibleProductIds)
+            implements SagaReservationBuilder.With {
 
         public Reservation {
             lines = List.copyOf(lines);
@@ -225,15 +208,6 @@ public record Saga(
         public PriceTerms terms() {
             return Objects.requireNonNullElse(priceTerms, PriceTerms.NONE);
         }
-
-        Reservation withHeldUntil(Instant next) {
-            return new Reservation(
-                    lines, next, fromBackorder, priceTerms, promoCodeEligibleProductIds);
-        }
-
-        Reservation withPromoCodeEligibleProductIds(@Nullable List<ProductId> ids) {
-            return new Reservation(lines, heldUntil, fromBackorder, priceTerms, ids);
-        }
     }
 
     /// Why the order is cancelled.
@@ -241,6 +215,7 @@ public record Saga(
     /// @param note the customer's or operator's note
     /// @param writtenOff the units that are not restocked
     /// @param message the operator's message to the customer
+    @RecordBuilder
     public record Cancellation(
             CancelReason reason,
             List<Shortage> shortages,
@@ -248,7 +223,8 @@ public record Saga(
             @Nullable String note,
             Instant at,
             @Nullable List<OrderLine> writtenOff,
-            @Nullable String message) {
+            @Nullable String message)
+            implements SagaCancellationBuilder.With {
 
         public Cancellation {
             shortages = List.copyOf(shortages);
@@ -269,10 +245,6 @@ public record Saga(
         public static Cancellation of(
                 CancelReason reason, @Nullable String note, @Nullable String message, Instant at) {
             return new Cancellation(reason, List.of(), null, note, at, null, message);
-        }
-
-        public Cancellation without(@Nullable List<OrderLine> units) {
-            return new Cancellation(reason, shortages, promoCodeProblem, note, at, units, message);
         }
     }
 }

@@ -51,7 +51,7 @@ public record SagaDefinition(String name, int version, List<Stage> stages, Miles
         throw new IllegalStateException(name + " has no milestone " + milestone);
     }
 
-    Optional<Milestone> milestone(SagaState state) {
+    public Optional<Milestone> milestone(SagaState state) {
         return Stream.concat(stages.stream(), Stream.of(canceled))
                 .filter(Milestone.class::isInstance)
                 .map(Milestone.class::cast)
@@ -59,7 +59,7 @@ public record SagaDefinition(String name, int version, List<Stage> stages, Miles
                 .findFirst();
     }
 
-    Step step(String stepName) {
+    public Step step(String stepName) {
         return steps().stream()
                 .filter(step -> step.name().equals(stepName))
                 .findFirst()

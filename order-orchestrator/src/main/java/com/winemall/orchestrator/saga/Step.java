@@ -30,7 +30,7 @@ public record Step(
         return new Named(name, kind, participant, _ -> true);
     }
 
-    Message message(Saga saga, Direction direction) {
+    public Message message(Saga saga, Direction direction) {
         var id = commandId(saga.orderId(), direction);
         return switch (direction) {
             case FORWARD -> command.apply(saga, id);

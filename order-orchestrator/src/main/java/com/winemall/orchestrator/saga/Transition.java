@@ -171,7 +171,7 @@ final class Transition {
         var command = Objects.requireNonNull(pending);
         int attempts = state == SagaState.AWAIT_STOCK ? command.attempts() : 1;
         state = SagaState.AWAIT_STOCK;
-        pending = command.with(attempts, now);
+        pending = command.withAttempts(attempts).withSince(now);
         dueAt = now.plus(times.replyTimeout(attempts, true));
         log.add(backorder, pending);
         messages.add(saga ->
@@ -338,7 +338,7 @@ final class Transition {
     /// Sends the pending command, always with the same id.
     void resend() {
         var last = Objects.requireNonNull(pending);
-        var command = last.with(last.attempts() + 1, last.since());
+        var command = last.withAttempts(last.attempts() + 1);
         pending = command;
         dueAt = now.plus(times.replyTimeout(command.attempts(), state == SagaState.AWAIT_STOCK));
         var latest = latestCompletion();

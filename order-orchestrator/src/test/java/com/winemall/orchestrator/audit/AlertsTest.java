@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.audit.AuditRule;
 import com.winemall.audit.Check;
 import com.winemall.orchestrator.audit.AuditResultRepository.Findings;
+import com.winemall.orchestrator.audit.rules.OrderRule;
 import com.winemall.test.TestClock;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;

@@ -10,6 +10,7 @@ import com.winemall.audit.IdList;
 import com.winemall.audit.RepairApi;
 import com.winemall.contracts.CustomerId;
 import com.winemall.orchestrator.OrchestratorServiceTest;
+import com.winemall.orchestrator.audit.rules.FactFilter;
 import com.winemall.starter.clients.Instances;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;

@@ -40,6 +40,7 @@ import com.winemall.contracts.product.StockCommand.ReturnStock;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.orchestrator.OtherServices;
+import com.winemall.orchestrator.saga.execution.SagaQueryRepository;
 import com.winemall.starter.messaging.outbox.ResendWatermark;
 import com.winemall.test.TestClock;
 import java.time.Duration;

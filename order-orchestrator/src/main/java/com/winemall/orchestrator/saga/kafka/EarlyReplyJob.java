@@ -1,25 +1,25 @@
 package com.winemall.orchestrator.saga.kafka;
 
-import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.winemall.contracts.OrderId;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
+import com.winemall.starter.database.jdbc.RecordMapper;
+import com.winemall.starter.database.jdbc.SqlTable;
 import com.winemall.starter.jobs.PollingJob;
 import com.winemall.starter.messaging.MessageCodec;
 import com.winemall.starter.messaging.MessagePublisher;
 import com.winemall.starter.messaging.Received;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -38,6 +38,12 @@ public class EarlyReplyJob implements PollingJob {
     private static final Duration AGE_MAX = Duration.ofMinutes(10);
 
     private static final Logger log = LoggerFactory.getLogger(EarlyReplyJob.class);
+
+    private static final SqlTable<EarlyReply> TABLE =
+            SqlTable.of(
+                    "early_reply",
+                    "order_id, message_id",
+                    RecordMapper.of(EarlyReply.class).json("reply"));
 
     private final JdbcClient jdbc;
     private final MessagePublisher publisher;
@@ -66,22 +72,9 @@ public class EarlyReplyJob implements PollingJob {
                                 .formatted(received.message().orderId(), received.time()));
             }
         }
-        jdbc.sql(
-                        """
-                        insert into early_reply (order_id, message_id, sent_at, traceparent, type, reply)
-                        select *
-                        from unnest(:orders::uuid[], :ids::text[], :times::timestamptz[],
-                                    :traceparents::text[], :types::text[], :replies::jsonb[])
-                        on conflict do nothing
-                        """)
-                .param("orders", texts(replies, received -> received.message().orderId()))
-                .param("ids", texts(replies, Received::id))
-                .param("times", texts(replies, Received::time))
-                .param("traceparents", texts(replies, Received::traceparent))
-                .param("types", texts(replies, it -> Topic.nameOf(it.message().getClass())))
-                .param(
-                        "replies",
-                        texts(replies, it -> new String(codec.value(it.message()), UTF_8)))
+        var rows = replies.stream().map(this::toRow).toList();
+        jdbc.sql(TABLE.insert() + " on conflict do nothing")
+                .params(TABLE.parameters(rows))
                 .update();
     }
 
@@ -109,7 +102,8 @@ public class EarlyReplyJob implements PollingJob {
 
     /// Deletes and returns replies whose saga exists now, or that were sent before `sentBefore`.
     public List<ProducerRecord<String, byte[]>> removeDue(Instant sentBefore, int max) {
-        return jdbc.sql(
+        return jdbc
+                .sql(
                         """
                         with taken as materialized (
                             select early.order_id, early.message_id
@@ -124,19 +118,41 @@ public class EarlyReplyJob implements PollingJob {
                         """)
                 .param("sentBefore", utc(sentBefore))
                 .param("max", max)
-                .query(this::record)
-                .list();
+                .query(TABLE)
+                .list()
+                .stream()
+                .map(this::toRecord)
+                .toList();
+    }
+
+    private EarlyReply toRow(Received<SagaReply> received) {
+        var reply = received.message();
+        return new EarlyReply(
+                reply.orderId(),
+                received.id(),
+                received.time(),
+                received.traceparent(),
+                Topic.nameOf(reply.getClass()),
+                new String(codec.value(reply), UTF_8));
     }
 
     /// Builds the Kafka record of a stored reply, with its original id and time.
-    private ProducerRecord<String, byte[]> record(ResultSet row, int number) throws SQLException {
+    private ProducerRecord<String, byte[]> toRecord(EarlyReply row) {
         return codec.encode(
                 Topics.ORCHESTRATOR_REPLIES.name(),
-                row.getString("order_id"),
-                row.getString("type"),
-                row.getString("message_id"),
-                instant(row, "sent_at"),
-                row.getString("traceparent"),
-                row.getString("reply").getBytes(UTF_8));
+                row.orderId().toString(),
+                row.type(),
+                row.messageId(),
+                row.sentAt(),
+                row.traceparent(),
+                row.reply().getBytes(UTF_8));
     }
+
+    private record EarlyReply(
+            OrderId orderId,
+            String messageId,
+            Instant sentAt,
+            @Nullable String traceparent,
+            String type,
+            String reply) {}
 }

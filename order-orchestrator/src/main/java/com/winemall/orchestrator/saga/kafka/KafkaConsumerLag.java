@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.saga.kafka;
 
-import com.winemall.orchestrator.saga.ConsumerLag;
 import com.winemall.orchestrator.saga.Participant;
+import com.winemall.orchestrator.saga.execution.ConsumerLag;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -10,8 +10,8 @@ import com.winemall.orchestrator.saga.Direction;
 import com.winemall.orchestrator.saga.Saga;
 import com.winemall.orchestrator.saga.Saga.Pending;
 import com.winemall.orchestrator.saga.SagaMessage.OperatorAction;
-import com.winemall.orchestrator.saga.SagaOutgoing;
 import com.winemall.orchestrator.saga.SagaState;
+import com.winemall.orchestrator.saga.execution.SagaOutgoing;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

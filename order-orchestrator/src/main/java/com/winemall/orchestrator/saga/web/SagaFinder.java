@@ -1,8 +1,8 @@
 package com.winemall.orchestrator.saga.web;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.orchestrator.saga.SagaQueryRepository;
-import com.winemall.orchestrator.saga.SagaQueryRepository.Entry;
+import com.winemall.orchestrator.saga.execution.SagaQueryRepository;
+import com.winemall.orchestrator.saga.execution.SagaQueryRepository.Entry;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package com.winemall.orchestrator.saga.web;
 
-import com.winemall.orchestrator.saga.SagaQueryRepository.Group;
-import com.winemall.orchestrator.saga.SagaQueryRepository.Minute;
 import com.winemall.orchestrator.saga.SagaState;
+import com.winemall.orchestrator.saga.execution.SagaQueryRepository.Group;
+import com.winemall.orchestrator.saga.execution.SagaQueryRepository.Minute;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

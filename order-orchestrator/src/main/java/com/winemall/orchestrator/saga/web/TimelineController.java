@@ -2,7 +2,7 @@ package com.winemall.orchestrator.saga.web;
 
 import com.winemall.contracts.Language;
 import com.winemall.contracts.OrderId;
-import com.winemall.orchestrator.saga.SagaQueryRepository;
+import com.winemall.orchestrator.saga.execution.SagaQueryRepository;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Languages;
 import com.winemall.settings.ShopSettings;

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import org.springframework.jdbc.IncorrectResultSetColumnCountException;
 import org.springframework.jdbc.core.RowMapper;
 
 /// Maps a record to columns by name: the component `placedAt` has the column `placed_at`. It reads
@@ -33,6 +34,7 @@ import org.springframework.jdbc.core.RowMapper;
 public final class RecordMapper<R extends Record> implements RowMapper<R> {
 
     private static final Map<Class<?>, RecordMapper<?>> MAPPERS = new ConcurrentHashMap<>();
+    private static final Map<Class<?>, ColumnType> COLUMN_TYPES = new ConcurrentHashMap<>();
 
     private final Class<R> type;
     private final Group root;
@@ -47,6 +49,18 @@ public final class RecordMapper<R extends Record> implements RowMapper<R> {
         return (RecordMapper<R>)
                 MAPPERS.computeIfAbsent(
                         type, _ -> new RecordMapper<>(type, Group.of(type, "", it -> it, false)));
+    }
+
+    /// Reads a result that has one column without nulls, such as a list of IDs.
+    public static <T> RowMapper<T> column(Class<T> type) {
+        var column = COLUMN_TYPES.computeIfAbsent(type, ColumnType::new);
+        return (row, _) -> {
+            var result = row.getMetaData();
+            if (result.getColumnCount() != 1) {
+                throw new IncorrectResultSetColumnCountException(1, result.getColumnCount());
+            }
+            return type.cast(Objects.requireNonNull(column.read(row, result.getColumnLabel(1))));
+        };
     }
 
     /// Reads the current row, for a record that is one part of a larger result.

@@ -1,8 +1,0 @@
-package com.winemall.orchestrator.audit;
-
-import com.winemall.starter.clients.ShopService;
-
-/// A list that a service offers to the audit, ordered by id.
-///
-/// @param name the name of the service's `AuditFacts`
-record FactList(ShopService service, String name) {}

@@ -1,0 +1,69 @@
+package com.winemall.orchestrator.audit.rules;
+
+import com.winemall.audit.AuditApi;
+import com.winemall.starter.clients.ServiceClientFactory;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.springframework.web.client.RestClientException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Reads the lists of other services with the token of one audit.
+public final class FactReader {
+
+    public static final UUID BEFORE_ALL = new UUID(0, 0);
+
+    private final ServiceClientFactory clients;
+    private final Supplier<String> authorization;
+
+    public FactReader(ServiceClientFactory clients, Supplier<String> authorization) {
+        this.clients = clients;
+        this.authorization = authorization;
+    }
+
+    /// Passes all selected rows to the action, page by page.
+    ///
+    /// @throws RestClientException see [#page]
+    public <T> void forEachPage(
+            FactList list,
+            FactFilter filter,
+            Class<T> type,
+            Function<T, UUID> id,
+            Consumer<List<T>> action) {
+        List<T> rows = page(list, filter, BEFORE_ALL, type);
+        while (!rows.isEmpty()) {
+            action.accept(rows);
+            rows = page(list, filter, id.apply(rows.getLast()), type);
+        }
+    }
+
+    /// Returns all selected rows by their ids.
+    ///
+    /// @throws RestClientException see [#page]
+    public <T> Map<UUID, T> byId(
+            FactList list, FactFilter filter, Class<T> type, Function<T, UUID> id) {
+        Map<UUID, T> all = new HashMap<>();
+        forEachPage(list, filter, type, id, rows -> rows.forEach(it -> all.put(id.apply(it), it)));
+        return all;
+    }
+
+    /// Returns the next selected rows after an id, or none at the end of the list.
+    ///
+    /// @throws RestClientException if the service does not respond, or its rows are not of this
+    ///   type
+    <T> List<T> page(FactList list, FactFilter filter, UUID after, Class<? extends T> type) {
+        var api = clients.withToken(AuditApi.class, list.service(), authorization.get());
+        try {
+            return filter.page(api, list.name(), after).stream()
+                    .<T>map(row -> JsonMapper.shared().convertValue(row, type))
+                    .toList();
+        } catch (JacksonException e) {
+            throw new RestClientException("the rows of " + list + " cannot be read", e);
+        }
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package com.winemall.orchestrator.saga.persistence;
-
-import org.jspecify.annotations.NullMarked;
