@@ -3,7 +3,6 @@ package com.winemall.user;
 import com.winemall.settings.LocalMall;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestClock;
-import com.winemall.user.directory.FakeOrderService;
 import com.winemall.user.login.FakeProviders;
 import com.winemall.user.password.CheapHashes;
 import com.winemall.user.password.SaltedEncoder;

@@ -10,7 +10,7 @@ import com.winemall.notification.webhook.WebhookDescriptionCustomizer;
 import com.winemall.order.settings.SettingSchemaConverter;
 import com.winemall.product.catalogue.ProductSchemaCustomizer;
 import com.winemall.starter.openapi.OpenApiAutoConfiguration;
-import com.winemall.user.domain.ConstraintSchemaCustomizer;
+import com.winemall.user.validation.ConstraintSchemaCustomizer;
 import io.swagger.v3.core.converter.AnnotatedType;
 import io.swagger.v3.core.converter.ModelConverter;
 import io.swagger.v3.core.converter.ModelConverterContext;

@@ -2,8 +2,8 @@ package com.winemall.user.account;
 
 import com.winemall.contracts.Language;
 import com.winemall.starter.web.ValidEmailAddress;
-import com.winemall.user.domain.PersonName;
-import com.winemall.user.domain.ShopLanguage;
+import com.winemall.user.validation.PersonName;
+import com.winemall.user.validation.ShopLanguage;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import org.jspecify.annotations.Nullable;

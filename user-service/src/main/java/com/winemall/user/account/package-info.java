@@ -1,6 +1,15 @@
-/// What users do with their own account: sign-up, profile and account deletion.
+/// What users do with their own account: sign-up, profile and sessions.
 @ApplicationModule(
-        allowedDependencies = {"consent", "email", "domain", "password", "secret", "session"})
+        allowedDependencies = {
+            "authentication",
+            "consent",
+            "domain",
+            "email",
+            "password",
+            "secret",
+            "session",
+            "validation"
+        })
 @NullMarked
 package com.winemall.user.account;
 

@@ -149,7 +149,7 @@ public class ApiKeyRepository {
                         """
                                 .formatted(IS_VALID))
                 .param("now", utc(clock.instant()))
-                .query((row, _) -> row.getString("name"))
+                .query(RecordMapper.column(String.class))
                 .list();
     }
 

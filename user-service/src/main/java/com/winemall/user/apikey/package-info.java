@@ -1,5 +1,5 @@
 /// The keys with which integrations call the API (ADR 47).
-@ApplicationModule(allowedDependencies = {"domain", "secret", "session", "token"})
+@ApplicationModule(allowedDependencies = {"domain", "secret", "session", "token", "validation"})
 @NullMarked
 package com.winemall.user.apikey;
 

@@ -6,7 +6,7 @@ import com.winemall.audit.Resync;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.tokens.Grade;
-import com.winemall.user.domain.DeleteAccountHandler;
+import com.winemall.user.deletion.DeleteAccountHandler;
 import com.winemall.user.grade.PaidOrderListener;
 import java.util.UUID;
 import org.springframework.context.annotation.Bean;

@@ -1,5 +1,6 @@
-/// This service's part in the audit of the shop and in its repairs.
-@ApplicationModule(allowedDependencies = {"grade", "domain"})
+/// Reports users and their bottle counts to the consistency audit, and republishes lost user
+/// events.
+@ApplicationModule(allowedDependencies = {"deletion", "domain", "grade"})
 @NullMarked
 package com.winemall.user.audit;
 

@@ -6,27 +6,22 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.RetryLaterException;
 import com.winemall.starter.web.SecurityLog;
-import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
 import com.winemall.user.consent.MarketingConsentService;
+import com.winemall.user.deletion.DeleteAccountHandler;
 import com.winemall.user.domain.AccountBlock;
 import com.winemall.user.domain.AccountDeletedException;
 import com.winemall.user.domain.ConsentStatement;
-import com.winemall.user.domain.DeleteAccountHandler;
 import com.winemall.user.domain.MarketingChoice;
 import com.winemall.user.domain.User;
-import com.winemall.user.domain.UserEventPublisher;
 import com.winemall.user.domain.UserNotFoundException;
 import com.winemall.user.domain.UserRepository;
 import com.winemall.user.email.ClaimAccountHandler;
 import com.winemall.user.email.EmailTokenRepository.Requester;
 import com.winemall.user.group.CustomerGroupService;
-import com.winemall.user.session.RevocationRepository;
-import com.winemall.user.session.SessionRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
-import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
@@ -55,33 +50,24 @@ import org.springframework.web.bind.annotation.RestController;
 class CustomerRecordController {
 
     private final UserRepository users;
-    private final UserEventPublisher events;
     private final CustomerGroupService groups;
     private final MarketingConsentService consents;
     private final ClaimAccountHandler claimAccount;
     private final DeleteAccountHandler deleteAccount;
-    private final SessionRepository sessions;
-    private final RevocationRepository revocations;
     private final Clock clock;
 
     CustomerRecordController(
             UserRepository users,
-            UserEventPublisher events,
             CustomerGroupService groups,
             MarketingConsentService consents,
             ClaimAccountHandler claimAccount,
             DeleteAccountHandler deleteAccount,
-            SessionRepository sessions,
-            RevocationRepository revocations,
             Clock clock) {
         this.users = users;
-        this.events = events;
         this.groups = groups;
         this.consents = consents;
         this.claimAccount = claimAccount;
         this.deleteAccount = deleteAccount;
-        this.sessions = sessions;
-        this.revocations = revocations;
         this.clock = clock;
     }
 
@@ -122,52 +108,6 @@ class CustomerRecordController {
         var user = locked(id);
         user.changeNote(body.note().isBlank() ? null : body.note().strip());
         users.saveAndFlush(user);
-    }
-
-    /// Staff cannot be blocked, so that they cannot lock each other or the last administrator out.
-    ///
-    /// @param id the customer ID
-    @Operation(
-            summary = "Block a customer",
-            description =
-                    """
-                    Revokes the customer's sessions and prevents all logins, including by passkey or
-                    provider. The reason can be up to 500 characters. This endpoint is idempotent.
-                    """)
-    @RolesAllowed("SUPPORT")
-    @ProblemCodes({"404 NOT_FOUND", "409 ACCOUNT_OF_STAFF"})
-    @PutMapping("/{id}/block")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    void block(Caller caller, @PathVariable UUID id, @Valid @RequestBody BlockReason body) {
-        var user = locked(id);
-        if (user.role() != Role.CUSTOMER) {
-            throw new ProblemException(
-                    UserProblem.ACCOUNT_OF_STAFF, "An administrator must revoke its role first");
-        }
-        if (user.block() == null) {
-            user.blockWith(new AccountBlock(clock.instant(), caller.name(), body.reason().strip()));
-            revocations.revoke(user.id(), user.version());
-            sessions.endAllBut(null, user.id());
-            users.saveAndFlush(user);
-            events.publishChange(user);
-            SecurityLog.about(user.id()).addKeyValue("by", caller.id()).log("account blocked");
-        }
-    }
-
-    /// @param id the customer ID
-    @Operation(summary = "Unblock a customer", description = "This endpoint is idempotent.")
-    @RolesAllowed("SUPPORT")
-    @ProblemCodes("404 NOT_FOUND")
-    @DeleteMapping("/{id}/block")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    void unblock(Caller caller, @PathVariable UUID id) {
-        var user = locked(id);
-        if (user.block() != null) {
-            user.unblock();
-            users.saveAndFlush(user);
-            events.publishChange(user);
-            SecurityLog.about(user.id()).addKeyValue("by", caller.id()).log("account unblocked");
-        }
     }
 
     /// For a customer who has told staff. Only customers themselves can give a consent.
@@ -257,11 +197,6 @@ class CustomerRecordController {
             @Nullable Instant importedAt,
             @Nullable ConsentStatement consentStatement,
             List<MarketingChoice> marketing) {}
-
-    /// A request to block an account.
-    ///
-    /// @param reason why the account is blocked
-    record BlockReason(@NotBlank @Size(min = 1, max = 500) String reason) {}
 
     /// A staff note about a customer.
     ///

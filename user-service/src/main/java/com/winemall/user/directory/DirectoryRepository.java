@@ -4,6 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.starter.clients.api.DirectoryApi.MatchingUsers;
 import com.winemall.starter.clients.api.DirectoryApi.UserFilter;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserRepository;
 import java.text.Normalizer;
@@ -82,7 +83,7 @@ class DirectoryRepository {
                 .param("patterns", texts(words, DirectoryRepository::containing))
                 .param("text", String.join(" ", words))
                 .param("max", max)
-                .query((row, _) -> row.getObject("id", UUID.class))
+                .query(RecordMapper.column(UUID.class))
                 .list();
     }
 
@@ -97,7 +98,7 @@ class DirectoryRepository {
                 jdbc.sql("select id " + matching + " order by " + order + " limit :limit::integer")
                         .param("group", filter.group())
                         .param("limit", filter.limit())
-                        .query((row, _) -> row.getObject("id", UUID.class))
+                        .query(RecordMapper.column(UUID.class))
                         .list();
         long total =
                 jdbc.sql(

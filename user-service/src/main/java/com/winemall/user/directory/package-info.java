@@ -1,5 +1,6 @@
 /// What staff see of the customers, and store about them.
-@ApplicationModule(allowedDependencies = {"consent", "email", "group", "domain", "session"})
+@ApplicationModule(
+        allowedDependencies = {"consent", "deletion", "domain", "email", "group", "session"})
 @NullMarked
 package com.winemall.user.directory;
 

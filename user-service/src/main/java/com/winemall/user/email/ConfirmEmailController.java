@@ -7,9 +7,9 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.RetryLaterException;
 import com.winemall.starter.web.ValidEmailAddress;
+import com.winemall.user.authentication.PasswordVerifier;
 import com.winemall.user.domain.AccountDeletedException;
 import com.winemall.user.domain.EmailAddress;
-import com.winemall.user.domain.PasswordVerifier;
 import com.winemall.user.domain.UserRepository;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.password.PasswordLength;
@@ -41,16 +41,19 @@ class ConfirmEmailController {
     private final PasswordVerifier verifier;
     private final LoginLinkHandler loginLinks;
     private final UserRepository users;
+    private final ConfirmationLinkSender confirmationLinks;
 
     ConfirmEmailController(
             ConfirmEmailHandler confirmEmail,
             PasswordVerifier verifier,
             LoginLinkHandler loginLinks,
-            UserRepository users) {
+            UserRepository users,
+            ConfirmationLinkSender confirmationLinks) {
         this.confirmEmail = confirmEmail;
         this.verifier = verifier;
         this.loginLinks = loginLinks;
         this.users = users;
+        this.confirmationLinks = confirmationLinks;
     }
 
     /// Sends a link to the new address, which replaces the old one once it is confirmed. If the
@@ -81,8 +84,8 @@ class ConfirmEmailController {
             HttpServletRequest request) {
         var email = new EmailAddress(body.email());
         if (body.password() != null) {
-            confirmEmail.request(verifier.verify(caller, body.password(), request), email);
-        } else if (!confirmEmail.correct(
+            confirmationLinks.request(verifier.verify(caller, body.password(), request), email);
+        } else if (!confirmationLinks.correct(
                 caller.id(),
                 email,
                 token.getClaimAsInstant(SessionRepository.PROVIDER_LOGIN_CLAIM))) {
@@ -107,7 +110,7 @@ class ConfirmEmailController {
         var email = new EmailAddress(user.email());
         if (user.isGuest()) {
             loginLinks.send(email, user.locale());
-        } else if (!user.emailConfirmed() && !confirmEmail.request(user, email)) {
+        } else if (!user.emailConfirmed() && !confirmationLinks.request(user, email)) {
             throw new RetryLaterException(
                     CommonProblem.TOO_MANY_REQUESTS, Purpose.CONFIRM_EMAIL.lifetime());
         }

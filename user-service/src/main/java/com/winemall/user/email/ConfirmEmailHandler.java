@@ -1,7 +1,6 @@
 package com.winemall.user.email;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
@@ -10,16 +9,11 @@ import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.EmailAddressLockRepository;
 import com.winemall.user.domain.EmailTakenException;
 import com.winemall.user.domain.FormerMailboxRepository;
-import com.winemall.user.domain.FreshLoginRequiredException;
-import com.winemall.user.domain.PasswordVerifier;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserEventPublisher;
 import com.winemall.user.domain.UserRepository;
-import com.winemall.user.domain.VerifiedPassword;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
-import com.winemall.user.email.EmailTokenRepository.Requester;
 import java.time.Clock;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,97 +31,27 @@ public class ConfirmEmailHandler {
 
     private final UserRepository users;
     private final EmailAddressLockRepository emailLocks;
-    private final PasswordVerifier verifier;
     private final EmailTokenRepository tokens;
-    private final MailboxQuota quota;
     private final FormerMailboxRepository mailboxes;
     private final UserEventPublisher events;
     private final Clock clock;
-    private final AccessLinkSender links;
     private final ReplaceAccountHandler replaceAccount;
 
     ConfirmEmailHandler(
             UserRepository users,
             EmailAddressLockRepository emailLocks,
-            PasswordVerifier verifier,
             EmailTokenRepository tokens,
-            MailboxQuota quota,
             FormerMailboxRepository mailboxes,
             UserEventPublisher events,
             Clock clock,
-            AccessLinkSender links,
             ReplaceAccountHandler replaceAccount) {
         this.users = users;
         this.emailLocks = emailLocks;
-        this.verifier = verifier;
         this.tokens = tokens;
-        this.quota = quota;
         this.mailboxes = mailboxes;
         this.events = events;
         this.clock = clock;
-        this.links = links;
         this.replaceAccount = replaceAccount;
-    }
-
-    /// Sends a link to the user's own address, or to a new one.
-    void request(VerifiedPassword verified, EmailAddress email) {
-        request(verifier.lock(verified), email);
-    }
-
-    /// Lets a user without a password correct a mistyped address. Such a user cannot set a password
-    /// first, because that link would go to the wrong address. A fresh login at the provider is
-    /// required instead, because the owner of the new address can take over the account.
-    ///
-    /// @param providerLogin when the caller came back from a provider, if the access token says so
-    /// @return false if the user is a guest, or has a password or a confirmed address
-    /// @throws ProblemException `FRESH_LOGIN_REQUIRED`
-    boolean correct(CustomerId id, EmailAddress email, @Nullable Instant providerLogin) {
-        var user = users.findLockedById(id.value()).orElseThrow(AccountDeletedException::new);
-        if (user.isGuest() || user.hasPassword() || user.emailConfirmed()) {
-            return false;
-        }
-        FreshLoginRequiredException.check(providerLogin, clock.instant());
-        request(user, email);
-        return true;
-    }
-
-    /// If the address has another owner, that owner is notified instead. The result is the same, so
-    /// that the user does not learn of it.
-    ///
-    /// @param user an account, not a guest
-    /// @return false if nothing was sent, because the limit of links is reached
-    public boolean request(User user, EmailAddress email) {
-        var token =
-                tokens.create(
-                        user.id(),
-                        Purpose.CONFIRM_EMAIL,
-                        email.value(),
-                        Requester.VISITOR,
-                        () -> quota.takeForAccount(email));
-        token.ifPresent(it -> send(user, email, it));
-        return token.isPresent();
-    }
-
-    private void send(User user, EmailAddress email, Secret token) {
-        boolean isChange = !user.email().equals(email.value());
-        var owner =
-                users.findByEmailKey(email.key())
-                        .filter(it -> !it.id().equals(user.id()) && !it.isProvisional())
-                        .orElse(null);
-        if (owner != null && owner.isUnclaimed() && !isChange) {
-            links.sendClaimLink(owner, Requester.VISITOR, false);
-            return;
-        }
-        events.publishRequest(
-                new EmailConfirmationRequested(
-                        user.id(),
-                        user.version(),
-                        email.value(),
-                        isChange && quota.takeForNotice(user) ? user.email() : null,
-                        user.locale().code(),
-                        events.seal(token),
-                        clock.instant(),
-                        owner == null ? null : Boolean.TRUE));
     }
 
     /// Confirms the address of a link. This takes both the link and the login, because a stranger

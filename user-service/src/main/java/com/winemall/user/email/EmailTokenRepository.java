@@ -7,6 +7,7 @@ import com.winemall.contracts.user.LinkRequest.AccountClaimRequested;
 import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.contracts.user.LinkRequest.LoginLinkRequested;
 import com.winemall.contracts.user.LinkRequest.PasswordResetRequested;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.secret.Secret;
@@ -152,7 +153,7 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
                         """)
                 .param("hash", Sha256.of(token.value()))
                 .param("now", utc(clock.instant()))
-                .query((row, _) -> new EmailAddress(row.getString("email")))
+                .query(RecordMapper.column(EmailAddress.class))
                 .optional();
     }
 

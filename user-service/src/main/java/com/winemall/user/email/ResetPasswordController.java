@@ -6,13 +6,11 @@ import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.ValidEmailAddress;
-import com.winemall.user.domain.AccountDeletedException;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserRepository;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.email.EmailTokenRepository.Requester;
-import com.winemall.user.password.LoginAttemptLimiter;
 import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.password.PasswordLength;
 import io.swagger.v3.oas.annotations.Operation;
@@ -20,8 +18,6 @@ import jakarta.annotation.security.PermitAll;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -36,43 +32,32 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/auth/password-resets")
 class ResetPasswordController {
 
-    private static final Logger log = LoggerFactory.getLogger(ResetPasswordController.class);
-
     private final UserRepository users;
     private final EmailTokenRepository tokens;
     private final AccessLinkSender links;
     private final ClaimAccountHandler claimAccount;
-    private final ConfirmEmailHandler confirmEmail;
-    private final RecoverAdministratorHandler recoverAdministrator;
     private final PasswordHasher passwords;
-    private final LoginAttemptLimiter attempts;
-    private final PasswordChangeService passwordChanges;
     private final TransactionOperations transaction;
     private final ReplaceAccountHandler replaceAccount;
+    private final ResetPasswordHandler resetPassword;
 
     ResetPasswordController(
             UserRepository users,
             EmailTokenRepository tokens,
             AccessLinkSender links,
             ClaimAccountHandler claimAccount,
-            ConfirmEmailHandler confirmEmail,
-            RecoverAdministratorHandler recoverAdministrator,
             PasswordHasher passwords,
-            LoginAttemptLimiter attempts,
-            PasswordChangeService passwordChanges,
             TransactionOperations transaction,
-            ReplaceAccountHandler replaceAccount) {
+            ReplaceAccountHandler replaceAccount,
+            ResetPasswordHandler resetPassword) {
         this.users = users;
         this.tokens = tokens;
         this.links = links;
         this.claimAccount = claimAccount;
-        this.confirmEmail = confirmEmail;
-        this.recoverAdministrator = recoverAdministrator;
         this.passwords = passwords;
-        this.attempts = attempts;
-        this.passwordChanges = passwordChanges;
         this.transaction = transaction;
         this.replaceAccount = replaceAccount;
+        this.resetPassword = resetPassword;
     }
 
     /// The response does not reveal whether the address has an account.
@@ -131,32 +116,9 @@ class ResetPasswordController {
         var purpose = isRecovery ? Purpose.RECOVER_ADMINISTRATOR : Purpose.RESET_PASSWORD;
         var link = tokens.find(body.token(), purpose).orElseThrow(InvalidLinkException::new);
         var hash = passwords.hash(body.password());
-        return transaction.execute(_ -> {
-            attempts.reset(link.email(), ClientNetwork.of(request));
-            var user =
-                    users.findLockedById(link.customerId())
-                            .orElseThrow(AccountDeletedException::new);
-            // Another request may have used the token before this one got the lock.
-            if (tokens.find(body.token(), purpose).isEmpty()) {
-                throw new InvalidLinkException();
-            }
-            var account = withPassword(user, hash);
-            confirmEmail.confirmIfFree(account);
-            if (isRecovery) {
-                recoverAdministrator.handle(account);
-            }
-            log.atInfo().addKeyValue("customerId", account.id()).log("password reset");
-            return account.profile();
-        });
-    }
-
-    private User withPassword(User user, String hash) {
-        if (user.isProvisional()) {
-            return replaceAccount.replaceWithNew(user, hash);
-        }
-        passwordChanges.change(user, hash);
-        users.saveAndFlush(user);
-        return user;
+        return resetPassword
+                .handle(body.token(), purpose, link, hash, ClientNetwork.of(request))
+                .profile();
     }
 
     /// A request for a password reset link.

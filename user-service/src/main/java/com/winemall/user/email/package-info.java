@@ -2,6 +2,7 @@
 /// account.
 @ApplicationModule(
         allowedDependencies = {
+            "authentication",
             "consent",
             "domain",
             "passkey",
@@ -9,7 +10,8 @@
             "secret",
             "session",
             "staff",
-            "twofactor"
+            "twofactor",
+            "validation"
         })
 @NullMarked
 package com.winemall.user.email;

@@ -6,6 +6,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.List;
@@ -56,7 +57,7 @@ public class OrderBottleRepository {
                 .param("orders", texts(orders, Row::orderId))
                 .param("users", texts(orders, Row::paidBy))
                 .param("bottles", texts(orders, it -> it.bottles().count()))
-                .query((row, _) -> row.getObject("customer_id", UUID.class))
+                .query(RecordMapper.column(UUID.class))
                 .list();
     }
 
@@ -100,7 +101,7 @@ public class OrderBottleRepository {
                         """)
                 .param("user", user)
                 .param("bottles", bottles)
-                .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))
+                .query(RecordMapper.column(OrderId.class))
                 .optional();
     }
 

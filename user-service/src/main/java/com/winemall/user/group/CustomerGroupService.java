@@ -5,10 +5,10 @@ import com.winemall.starter.IdGenerator;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
-import com.winemall.user.domain.PersonName;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserEventPublisher;
 import com.winemall.user.domain.UserRepository;
+import com.winemall.user.validation.PersonName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -96,7 +96,7 @@ public class CustomerGroupService {
     public Optional<CustomerGroupId> named(String name) {
         return jdbc.sql("select id from customer_group where lower(name) = lower(:name)")
                 .param("name", name)
-                .query((row, _) -> new CustomerGroupId(row.getObject("id", UUID.class)))
+                .query(RecordMapper.column(CustomerGroupId.class))
                 .optional();
     }
 

@@ -1,5 +1,5 @@
 /// The merchant's groups of customers.
-@ApplicationModule(allowedDependencies = {"domain"})
+@ApplicationModule(allowedDependencies = {"domain", "validation"})
 @NullMarked
 package com.winemall.user.group;
 

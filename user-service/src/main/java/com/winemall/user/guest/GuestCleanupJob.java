@@ -3,7 +3,7 @@ package com.winemall.user.guest;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.clients.api.CustomerOrderLookupApi;
-import com.winemall.user.domain.DeleteAccountHandler;
+import com.winemall.user.deletion.DeleteAccountHandler;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserRepository;
 import com.winemall.user.session.LoginHistoryRepository;

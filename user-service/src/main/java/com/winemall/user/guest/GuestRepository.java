@@ -3,6 +3,7 @@ package com.winemall.user.guest;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.user.domain.EmailAddress;
 import java.time.Instant;
 import java.util.List;
@@ -30,7 +31,7 @@ class GuestRepository {
                         where guest and lower(email collate "C") = :key or shared_email_key = :key
                         """)
                 .param("key", email.key())
-                .query((row, _) -> new CustomerId(row.getObject("id", UUID.class)))
+                .query(RecordMapper.column(CustomerId.class))
                 .list();
     }
 
@@ -45,7 +46,7 @@ class GuestRepository {
                         """)
                 .param("time", utc(time))
                 .param("max", max)
-                .query((row, _) -> row.getObject("id", UUID.class))
+                .query(RecordMapper.column(UUID.class))
                 .set();
     }
 

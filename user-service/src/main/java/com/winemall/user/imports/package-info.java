@@ -1,5 +1,5 @@
 /// The import of the merchant's customers from a file.
-@ApplicationModule(allowedDependencies = {"consent", "group", "domain", "password"})
+@ApplicationModule(allowedDependencies = {"consent", "domain", "group", "password", "validation"})
 @NullMarked
 package com.winemall.user.imports;
 

@@ -1,5 +1,6 @@
 /// For the local mall only.
-@ApplicationModule(allowedDependencies = {"domain", "password", "secret", "session", "token"})
+@ApplicationModule(
+        allowedDependencies = {"domain", "password", "secret", "session", "token", "validation"})
 @NullMarked
 package com.winemall.user.local;
 

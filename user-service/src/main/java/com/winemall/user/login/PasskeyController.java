@@ -8,7 +8,7 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.SafeToRepeat;
 import com.winemall.tokens.Revocation;
-import com.winemall.user.domain.Reauthentication;
+import com.winemall.user.authentication.Reauthentication;
 import com.winemall.user.passkey.NewPasskey;
 import com.winemall.user.passkey.PasskeyAssertion;
 import com.winemall.user.passkey.PasskeyRepository;
@@ -48,18 +48,21 @@ class PasskeyController {
     private final RelyingParty relyingParty;
     private final Reauthentication reauthentication;
     private final SessionCookieService cookies;
+    private final PasskeyLoginHandler logins;
 
     PasskeyController(
             PasskeyHandler handler,
             PasskeyRepository passkeys,
             RelyingParty relyingParty,
             Reauthentication reauthentication,
-            SessionCookieService cookies) {
+            SessionCookieService cookies,
+            PasskeyLoginHandler logins) {
         this.handler = handler;
         this.passkeys = passkeys;
         this.relyingParty = relyingParty;
         this.reauthentication = reauthentication;
         this.cookies = cookies;
+        this.logins = logins;
     }
 
     @Operation(
@@ -74,7 +77,7 @@ class PasskeyController {
     @SafeToRepeat
     @PostMapping(LOGIN + "/challenge")
     PasskeyChallenge beginLogin() {
-        return new PasskeyChallenge(handler.challengeToLogIn(), relyingParty.id());
+        return new PasskeyChallenge(logins.challengeToLogIn(), relyingParty.id());
     }
 
     @Operation(
@@ -93,7 +96,7 @@ class PasskeyController {
             @Valid @RequestBody PasskeyAssertion body,
             HttpServletRequest request,
             HttpServletResponse response) {
-        cookies.logIn(request, response, handler.login(body));
+        cookies.logIn(request, response, logins.login(body));
     }
 
     @Operation(
@@ -167,7 +170,7 @@ class PasskeyController {
     @PostMapping(MY_PASSKEYS)
     @ResponseStatus(HttpStatus.CREATED)
     Passkey add(Caller caller, @Valid @RequestBody NewPasskey body) {
-        return handler.add(caller.id(), body);
+        return handler.add(caller.id(), body, relyingParty.verifyNew(caller.id(), body));
     }
 
     /// This needs no code, because the app may be on the device that was lost.

@@ -12,9 +12,8 @@ import com.winemall.user.domain.AccountDeletedException;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserEventPublisher;
 import com.winemall.user.domain.UserRepository;
-import com.winemall.user.login.LoginHandler.TokenPair;
+import com.winemall.user.passkey.Credential;
 import com.winemall.user.passkey.NewPasskey;
-import com.winemall.user.passkey.PasskeyAssertion;
 import com.winemall.user.passkey.PasskeyChallengeService;
 import com.winemall.user.passkey.PasskeyRejectedException;
 import com.winemall.user.passkey.PasskeyRepository;
@@ -27,65 +26,36 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Adds and removes passkeys, and issues tokens for them. A passkey replaces both the password and
-/// a two-factor code, so adding one needs both.
+/// Adds and removes passkeys. A passkey replaces both the password and a two-factor code, so adding
+/// one needs both.
 @Component
 class PasskeyHandler {
 
     static final int PASSKEYS_MAX = 10;
 
-    private static final String LOGIN_SCOPE = "login";
-
     private final PasskeyRepository passkeys;
     private final PasskeyChallengeService challenges;
-    private final RelyingParty relyingParty;
     private final UserRepository users;
     private final TwoFactorService twoFactor;
     private final SessionRepository sessions;
-    private final LoginHandler logins;
     private final UserEventPublisher events;
     private final TransactionOperations transaction;
 
     PasskeyHandler(
             PasskeyRepository passkeys,
             PasskeyChallengeService challenges,
-            RelyingParty relyingParty,
             UserRepository users,
             TwoFactorService twoFactor,
             SessionRepository sessions,
-            LoginHandler logins,
             UserEventPublisher events,
             TransactionOperations transaction) {
         this.passkeys = passkeys;
         this.challenges = challenges;
-        this.relyingParty = relyingParty;
         this.users = users;
         this.twoFactor = twoFactor;
         this.sessions = sessions;
-        this.logins = logins;
         this.events = events;
         this.transaction = transaction;
-    }
-
-    String challengeToLogIn() {
-        return challenges.issue(LOGIN_SCOPE);
-    }
-
-    /// @throws ProblemException `PASSKEY_UNKNOWN`, `PASSKEY_REJECTED` or `ACCOUNT_BLOCKED`
-    TokenPair login(PasskeyAssertion assertion) {
-        var credential =
-                passkeys.find(assertion.credentialId()).orElseThrow(PasskeyHandler::unknown);
-        long signCount = relyingParty.verifyLogin(credential, assertion);
-        return transaction.execute(_ -> {
-            var user =
-                    users.findLockedById(credential.owner().value())
-                            .orElseThrow(PasskeyHandler::unknown);
-            challenges.spend(assertion.challenge(), LOGIN_SCOPE);
-            if (!passkeys.use(credential, signCount)) {
-                throw new PasskeyRejectedException();
-            }
-            return logins.loginWith("passkey", user);
-        });
     }
 
     /// @param user the user, who has just reauthenticated with a password or, if passwordless, a
@@ -103,9 +73,9 @@ class PasskeyHandler {
         return challenges.issue(scopeToAdd(user, twoFactor.verify(user, code)));
     }
 
+    /// @param credential the result of [RelyingParty#verifyNew]
     /// @throws ProblemException `PASSKEY_REJECTED`, `TOO_MANY_PASSKEYS` or `ACCOUNT_BLOCKED`
-    Passkey add(CustomerId id, NewPasskey registration) {
-        var credential = relyingParty.verifyNew(id, registration);
+    Passkey add(CustomerId id, NewPasskey registration, Credential credential) {
         return transaction.execute(_ -> {
             var user = lock(id);
             challenges.spend(registration.challenge(), scopeToAdd(user, twoFactor.isOn(id)));
@@ -151,10 +121,5 @@ class PasskeyHandler {
                     UserProblem.TOO_MANY_PASSKEYS,
                     "Remove one of your " + PASSKEYS_MAX + " passkeys first");
         }
-    }
-
-    private static ProblemException unknown() {
-        return new ProblemException(
-                UserProblem.PASSKEY_UNKNOWN, "Log in another way, and add a new passkey");
     }
 }

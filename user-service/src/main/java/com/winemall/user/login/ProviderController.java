@@ -7,15 +7,15 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ValidEmailAddress;
 import com.winemall.starter.web.idempotency.SafeToRepeat;
+import com.winemall.user.authentication.PasswordVerifier;
 import com.winemall.user.domain.EmailAddress;
-import com.winemall.user.domain.PasswordVerifier;
-import com.winemall.user.domain.PersonName;
-import com.winemall.user.domain.ShopLanguage;
 import com.winemall.user.login.LoginHandler.TokenPair;
 import com.winemall.user.login.ProviderLinkRepository.ProviderLink;
 import com.winemall.user.oidc.Authorization;
 import com.winemall.user.oidc.OidcProviderRegistry;
 import com.winemall.user.password.PasswordLength;
+import com.winemall.user.validation.PersonName;
+import com.winemall.user.validation.ShopLanguage;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
@@ -49,6 +49,7 @@ class ProviderController {
     private final ProviderLinkRepository links;
     private final PasswordVerifier verifier;
     private final SessionCookieService cookies;
+    private final UnlinkProviderHandler unlinkProvider;
 
     ProviderController(
             OidcProviderRegistry providers,
@@ -56,13 +57,15 @@ class ProviderController {
             ProviderLoginHandler handler,
             ProviderLinkRepository links,
             PasswordVerifier verifier,
-            SessionCookieService cookies) {
+            SessionCookieService cookies,
+            UnlinkProviderHandler unlinkProvider) {
         this.providers = providers;
         this.pending = pending;
         this.handler = handler;
         this.links = links;
         this.verifier = verifier;
         this.cookies = cookies;
+        this.unlinkProvider = unlinkProvider;
     }
 
     @Operation(
@@ -240,7 +243,7 @@ class ProviderController {
             @PathVariable String id,
             @Valid @RequestBody Unlink body,
             HttpServletRequest request) {
-        handler.unlink(verifier.verify(caller, body.password(), request), id);
+        unlinkProvider.handle(verifier.verify(caller, body.password(), request), id);
     }
 
     private static Secret pendingToken(HttpServletRequest request) {

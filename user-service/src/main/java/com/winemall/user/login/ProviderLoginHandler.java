@@ -5,15 +5,14 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
-import com.winemall.user.account.SignUpWithoutPasswordHandler;
+import com.winemall.user.account.SignUpHandler;
+import com.winemall.user.authentication.PasswordVerifier;
+import com.winemall.user.authentication.VerifiedPassword;
 import com.winemall.user.domain.EmailAddress;
-import com.winemall.user.domain.PasswordVerifier;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserRepository;
-import com.winemall.user.domain.VerifiedPassword;
 import com.winemall.user.login.LoginHandler.TokenPair;
 import com.winemall.user.oidc.Identity;
-import com.winemall.user.session.SessionRepository;
 import com.winemall.user.twofactor.TwoFactorService;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -34,9 +33,8 @@ class ProviderLoginHandler {
     private final ProviderLinkRepository links;
     private final UserRepository users;
     private final PasswordVerifier verifier;
-    private final SignUpWithoutPasswordHandler signUp;
+    private final SignUpHandler signUp;
     private final TwoFactorService twoFactor;
-    private final SessionRepository sessions;
     private final LoginHandler logins;
 
     ProviderLoginHandler(
@@ -44,9 +42,8 @@ class ProviderLoginHandler {
             ProviderLinkRepository links,
             UserRepository users,
             PasswordVerifier verifier,
-            SignUpWithoutPasswordHandler signUp,
+            SignUpHandler signUp,
             TwoFactorService twoFactor,
-            SessionRepository sessions,
             LoginHandler logins) {
         this.pending = pending;
         this.links = links;
@@ -54,7 +51,6 @@ class ProviderLoginHandler {
         this.verifier = verifier;
         this.signUp = signUp;
         this.twoFactor = twoFactor;
-        this.sessions = sessions;
         this.logins = logins;
     }
 
@@ -91,7 +87,7 @@ class ProviderLoginHandler {
             throw new LoginNotStartedException();
         }
         boolean confirmed = confirmedKey(identity).equals(Optional.of(email.key()));
-        return link(signUp.handle(email, confirmed, name, language, marketing), identity);
+        return link(signUp.withProvider(email, confirmed, name, language, marketing), identity);
     }
 
     /// @throws ProblemException `PROVIDER_LOGIN_FAILED` or `PASSWORD_REQUIRED`
@@ -99,14 +95,6 @@ class ProviderLoginHandler {
         var identity =
                 pending.consume(token, Identity.class).orElseThrow(LoginNotStartedException::new);
         return link(verifier.lock(verified), identity);
-    }
-
-    /// Also ends the logins that began at the provider, and the link that the provider keeps.
-    void unlink(VerifiedPassword verified, String provider) {
-        var user = verifier.lock(verified);
-        links.delete(user.id(), provider);
-        sessions.endAllFrom(provider, user.id());
-        log.atInfo().addKeyValue("customerId", user.id()).log("provider unlinked");
     }
 
     private TokenPair link(User user, Identity identity) {

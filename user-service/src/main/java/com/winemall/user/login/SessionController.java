@@ -6,7 +6,7 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.IdempotencyKey;
 import com.winemall.starter.web.idempotency.SafeToRepeat;
 import com.winemall.user.UserProblem;
-import com.winemall.user.domain.PasswordVerifier;
+import com.winemall.user.authentication.PasswordVerifier;
 import com.winemall.user.session.SessionRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.PermitAll;

@@ -2,15 +2,17 @@
 @ApplicationModule(
         allowedDependencies = {
             "account",
-            "email",
+            "authentication",
             "domain",
+            "email",
             "oidc",
             "passkey",
             "password",
-            "twofactor",
             "secret",
             "session",
-            "token"
+            "token",
+            "twofactor",
+            "validation"
         })
 @NullMarked
 package com.winemall.user.login;

@@ -1,12 +1,8 @@
 package com.winemall.user.session;
 
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
-import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
-
 import com.winemall.contracts.CustomerId;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.tokens.Role;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -33,7 +29,8 @@ public class LoginHistoryRepository {
     /// @param currentId the caller's session ID
     public List<Login> of(CustomerId customerId, Role role, @Nullable String currentId) {
         var now = clock.instant();
-        return jdbc.sql(
+        return jdbc
+                .sql(
                         """
                         select id, created_at, ended_at, provider, user_agent,
                                (select max(issued_at) from refresh_token
@@ -43,8 +40,37 @@ public class LoginHistoryRepository {
                         order by created_at desc, id desc
                         """)
                 .param("customer", customerId.value())
-                .query((row, _) -> Login.in(row, role, currentId, now))
-                .list();
+                .query(RecordMapper.of(Row.class))
+                .list()
+                .stream()
+                .map(it -> it.toLogin(role, currentId, now))
+                .toList();
+    }
+
+    private record Row(
+            UUID id,
+            Instant createdAt,
+            @Nullable Instant refreshedAt,
+            @Nullable Instant endedAt,
+            @Nullable String provider,
+            @Nullable String userAgent) {
+
+        Login toLogin(Role role, @Nullable String currentId, Instant now) {
+            boolean isActive =
+                    endedAt == null
+                            && refreshedAt != null
+                            && now.isBefore(refreshedAt.plus(SessionRepository.TOKEN_LIFETIME))
+                            && Session.isRefreshable(createdAt, provider, role, now);
+            return new Login(
+                    id,
+                    createdAt,
+                    refreshedAt,
+                    endedAt,
+                    provider,
+                    userAgent,
+                    isActive,
+                    id.toString().equals(currentId));
+        }
     }
 
     /// A login session.
@@ -65,29 +91,5 @@ public class LoginHistoryRepository {
             @Nullable String provider,
             @Nullable String userAgent,
             boolean active,
-            boolean current) {
-
-        static Login in(ResultSet row, Role role, @Nullable String currentId, Instant now)
-                throws SQLException {
-            var id = row.getObject("id", UUID.class);
-            var at = instant(row, "created_at");
-            var refreshedAt = instantOrNull(row, "refreshed_at");
-            var endedAt = instantOrNull(row, "ended_at");
-            var provider = row.getString("provider");
-            boolean isActive =
-                    endedAt == null
-                            && refreshedAt != null
-                            && now.isBefore(refreshedAt.plus(SessionRepository.TOKEN_LIFETIME))
-                            && Session.isRefreshable(at, provider, role, now);
-            return new Login(
-                    id,
-                    at,
-                    refreshedAt,
-                    endedAt,
-                    provider,
-                    row.getString("user_agent"),
-                    isActive,
-                    id.toString().equals(currentId));
-        }
-    }
+            boolean current) {}
 }

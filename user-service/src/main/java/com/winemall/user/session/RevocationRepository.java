@@ -3,6 +3,7 @@ package com.winemall.user.session;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.tokens.Revocation;
@@ -10,7 +11,6 @@ import com.winemall.tokens.Revocation.EndedLogin;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -82,21 +82,18 @@ public class RevocationRepository implements RetentionPolicyProvider {
     private List<Revocation> versionsSince(Instant since) {
         return jdbc.sql(
                         """
-                        select customer_id, first_version
+                        select customer_id, first_version, '[]'::jsonb as logins
                         from token_revocation
                         where revoked_at >= :since
                         """)
                 .param("since", utc(since))
-                .query((row, _) ->
-                        new Revocation(
-                                row.getString("customer_id"),
-                                row.getLong("first_version"),
-                                List.of()))
+                .query(RecordMapper.of(Revocation.class))
                 .list();
     }
 
     private List<Revocation> loginsSince(Instant since) {
-        return jdbc.sql(
+        return jdbc
+                .sql(
                         """
                         select id, customer_id, ended_at
                         from (select id, customer_id, ended_at,
@@ -108,17 +105,24 @@ public class RevocationRepository implements RetentionPolicyProvider {
                         """)
                 .param("since", utc(since))
                 .param("max", Revocation.LOGINS_MAX)
-                .query((row, _) -> {
-                    var endedAt = row.getObject("ended_at", OffsetDateTime.class).toInstant();
-                    var login = new EndedLogin(row.getString("id"), endedAt.toEpochMilli());
-                    return new Revocation(row.getString("customer_id"), 0, List.of(login));
-                })
-                .list();
+                .query(RecordMapper.of(EndedRow.class))
+                .list()
+                .stream()
+                .map(EndedRow::toRevocation)
+                .toList();
     }
 
     @Override
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
                 RetentionPolicy.forTable("token_revocation", "revoked_at < :before", RETENTION));
+    }
+
+    private record EndedRow(String id, String customerId, Instant endedAt) {
+
+        Revocation toRevocation() {
+            return new Revocation(
+                    customerId, 0, List.of(new EndedLogin(id, endedAt.toEpochMilli())));
+        }
     }
 }

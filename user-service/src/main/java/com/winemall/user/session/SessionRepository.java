@@ -4,6 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.IdGenerator;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlArrays;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
@@ -12,12 +13,9 @@ import com.winemall.starter.secret.Sha256;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.secret.ServiceSecret;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -136,7 +134,7 @@ public class SessionRepository implements RetentionPolicyProvider {
             } else if (found.spentAt() != null) {
                 boolean isRetry = found.isRetriedBy(use, successors.get(successor), now);
                 refreshes.add(isRetry ? found.refreshedBy(successor, now) : reused(found));
-            } else if (found.endedBecause() != null || !found.expiresAt().isAfter(now)) {
+            } else if (found.endReason() != null || !found.expiresAt().isAfter(now)) {
                 refreshes.add(found.rejection());
             } else {
                 boolean isFirst =
@@ -152,7 +150,7 @@ public class SessionRepository implements RetentionPolicyProvider {
     }
 
     private RefreshResult reused(StoredToken found) {
-        if (found.endedBecause() == null && endInBatch(found.loginId(), Reason.REUSED)) {
+        if (found.endReason() == null && endInBatch(found.loginId(), Reason.REUSED)) {
             log.atWarn()
                     .addKeyValue("customerId", found.customerId())
                     .log("refresh token reused; login ended");
@@ -197,7 +195,7 @@ public class SessionRepository implements RetentionPolicyProvider {
                         where id = any(:ids::uuid[]) and end_reason = 'PASSWORD_CHANGED'
                         """)
                 .param("ids", SqlArrays.texts(logins, Session::id))
-                .query((row, _) -> row.getObject("id", UUID.class))
+                .query(RecordMapper.column(UUID.class))
                 .set();
     }
 
@@ -332,7 +330,7 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
         }
         jdbc.sql(
                         """
-                        select requested.place, family.id, family.customer_id, family.end_reason,
+                        select requested.place, family.id as login_id, family.customer_id, family.end_reason,
                                family.provider, family.created_at, token.spent_at, token.expires_at,
                                token.spent_with_key
                         from unnest(:hashes::bytea[]) with ordinality requested (token_hash, place)
@@ -343,7 +341,9 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
                                 + lock)
                 .param("hashes", SqlArrays.bytes(tokens, SessionRepository::hashOf))
                 .query(row -> {
-                    found.put(tokens.get(row.getInt("place") - 1), StoredToken.in(row));
+                    found.put(
+                            tokens.get(row.getInt("place") - 1),
+                            RecordMapper.read(row, StoredToken.class));
                 });
         return found;
     }
@@ -433,32 +433,18 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
     private record StoredToken(
             UUID loginId,
             CustomerId customerId,
-            @Nullable Reason endedBecause,
+            @Nullable Reason endReason,
             @Nullable String provider,
             Instant createdAt,
             @Nullable Instant spentAt,
             @Nullable String spentWithKey,
             Instant expiresAt) {
 
-        static StoredToken in(ResultSet row) throws SQLException {
-            var reason = row.getString("end_reason");
-            var spentAt = row.getObject("spent_at", OffsetDateTime.class);
-            return new StoredToken(
-                    row.getObject("id", UUID.class),
-                    new CustomerId(row.getObject("customer_id", UUID.class)),
-                    reason == null ? null : Reason.valueOf(reason),
-                    row.getString("provider"),
-                    row.getObject("created_at", OffsetDateTime.class).toInstant(),
-                    spentAt == null ? null : spentAt.toInstant(),
-                    row.getString("spent_with_key"),
-                    row.getObject("expires_at", OffsetDateTime.class).toInstant());
-        }
-
         /// Whether this use only retries the request that has spent the token.
         boolean isRetriedBy(Use use, @Nullable StoredToken successor, Instant now) {
             boolean hasSameKey = spentWithKey != null && spentWithKey.equals(use.keyHash());
             return use.retryable()
-                    && endedBecause == null
+                    && endReason == null
                     && spentAt != null
                     && (hasSameKey
                             || spentAt.plus(RETRY_GRACE_PERIOD).isAfter(now.minus(use.waited())))
@@ -468,7 +454,7 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
         }
 
         RefreshResult rejection() {
-            return endedBecause == Reason.REUSED
+            return endReason == Reason.REUSED
                     ? new RefreshResult.Reused()
                     : new RefreshResult.NotValid();
         }

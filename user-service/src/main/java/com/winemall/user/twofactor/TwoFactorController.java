@@ -11,8 +11,8 @@ import com.winemall.starter.web.SecurityLog;
 import com.winemall.starter.web.StepUpRequiredException;
 import com.winemall.starter.web.pictures.QrCode;
 import com.winemall.tokens.Revocation;
+import com.winemall.user.authentication.PasswordVerifier;
 import com.winemall.user.domain.AccountDeletedException;
-import com.winemall.user.domain.PasswordVerifier;
 import com.winemall.user.domain.UserRepository;
 import com.winemall.user.password.PasswordLength;
 import io.swagger.v3.oas.annotations.Operation;
@@ -47,18 +47,21 @@ class TwoFactorController {
     private final TwoFactorService factors;
     private final UserRepository users;
     private final PasswordVerifier passwords;
+    private final TwoFactorChangeHandler changes;
 
     TwoFactorController(
             Clock clock,
             CurrentSettings settings,
             TwoFactorService factors,
             UserRepository users,
-            PasswordVerifier passwords) {
+            PasswordVerifier passwords,
+            TwoFactorChangeHandler changes) {
         this.clock = clock;
         this.settings = settings;
         this.factors = factors;
         this.users = users;
         this.passwords = passwords;
+        this.changes = changes;
     }
 
     @Operation(
@@ -112,7 +115,7 @@ class TwoFactorController {
             Caller caller, @AuthenticationPrincipal Jwt token, @Valid @RequestBody Code body) {
         var user = users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
         var codes =
-                factors.confirm(user, body.code(), token.getClaimAsString(Revocation.LOGIN_CLAIM));
+                changes.confirm(user, body.code(), token.getClaimAsString(Revocation.LOGIN_CLAIM));
         SecurityLog.about(caller.id()).log("two-factor authentication set up");
         return new RecoveryCodes(codes);
     }
@@ -171,7 +174,7 @@ class TwoFactorController {
     }
 
     private boolean remove(CustomerId id, Caller by) {
-        boolean removed = factors.remove(id, by.id());
+        boolean removed = changes.remove(id, by.id());
         if (removed) {
             SecurityLog.about(id)
                     .addKeyValue("removedBy", by.id())

@@ -1,7 +1,6 @@
 package com.winemall.user.twofactor;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SecurityChange;
 import com.winemall.settings.LocalMall;
 import com.winemall.settings.Providers;
 import com.winemall.starter.secret.Secret;
@@ -10,17 +9,11 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
-import com.winemall.user.domain.AccountDeletedException;
-import com.winemall.user.domain.SecurityChangePublisher;
 import com.winemall.user.domain.User;
-import com.winemall.user.domain.UserRepository;
-import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.password.LoginAttemptLimiter;
 import com.winemall.user.secret.KeyCipher;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.secret.ServiceSecret.Purpose;
-import com.winemall.user.session.SessionRepository;
-import com.winemall.user.staff.AccountRecovery;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
@@ -50,42 +43,27 @@ public class TwoFactorService {
     private static final int RECOVERY_CODE_LENGTH = 10;
     private static final String LETTERS = "abcdefghjkmnpqrstuvwxyz23456789";
 
-    private final AccountRecovery recovery;
-    private final SecurityChangePublisher securityChanges;
-    private final PasskeyRepository passkeys;
     private final JdbcClient jdbc;
     private final LoginAttemptLimiter attempts;
     private final ServiceSecret secret;
     private final KeyCipher cipher;
-    private final UserRepository users;
-    private final SessionRepository sessions;
     private final boolean isRequiredForStaff;
     private final TransactionOperations transaction;
     private final Clock clock;
     private final SecureRandom random = new SecureRandom();
 
     TwoFactorService(
-            AccountRecovery recovery,
-            SecurityChangePublisher securityChanges,
-            PasskeyRepository passkeys,
             JdbcClient jdbc,
             LoginAttemptLimiter attempts,
             ServiceSecret secret,
-            UserRepository users,
-            SessionRepository sessions,
             TwoFactorSettings settings,
             Environment environment,
             TransactionOperations transaction,
             Clock clock) {
-        this.recovery = recovery;
-        this.securityChanges = securityChanges;
-        this.passkeys = passkeys;
         this.jdbc = jdbc;
         this.attempts = attempts;
         this.secret = secret;
         this.cipher = new KeyCipher(secret.keyFor(Purpose.TWO_FACTOR));
-        this.users = users;
-        this.sessions = sessions;
         this.isRequiredForStaff = settings.requiredForStaff() || isRealShop(environment);
         this.transaction = transaction;
         this.clock = clock;
@@ -128,7 +106,7 @@ public class TwoFactorService {
         return find(id).filter(Factor::confirmed).isPresent();
     }
 
-    /// Creates a two-factor secret, which takes effect only after [#confirm].
+    /// Creates a two-factor secret, which takes effect only after [#turnOn].
     ///
     /// @return the secret for the user's app
     /// @throws ProblemException `TWO_FACTOR_ON` or `EMAIL_NOT_CONFIRMED`
@@ -161,31 +139,22 @@ public class TwoFactorService {
         return bytes;
     }
 
-    /// Enables two-factor authentication, and ends the other logins and the passkeys, for which no
-    /// code was shown.
+    /// Verifies the first code for the secret of [#enrol].
     ///
-    /// @param loginId the caller's session ID
-    /// @return the recovery codes
     /// @throws ProblemException `WRONG_TWO_FACTOR_CODE`, `LOGIN_LOCKED` or `TWO_FACTOR_ON`
-    List<String> confirm(User user, Secret code, @Nullable String loginId) {
+    void verifyFirstCode(User user, Secret code) {
         var factor = find(user.id()).orElseThrow(TwoFactorService::wrongCode);
         if (factor.confirmed()) {
             throw new ProblemException(
                     UserProblem.TWO_FACTOR_ON, "Two-factor authentication is already confirmed");
         }
         use(user, factor, code);
-        var codes = Stream.generate(this::recoveryCode).limit(RECOVERY_CODES).toList();
-        transaction.executeWithoutResult(_ -> {
-            turnOn(
-                    users.findLockedById(user.getId()).orElseThrow(AccountDeletedException::new),
-                    codes);
-            passkeys.removeAll(user.id());
-            sessions.endAllBut(loginId, user.id());
-        });
-        return codes;
     }
 
-    private void turnOn(User user, List<String> codes) {
+    /// @param user the locked user
+    /// @return the recovery codes
+    List<String> turnOn(User user) {
+        var codes = Stream.generate(this::recoveryCode).limit(RECOVERY_CODES).toList();
         jdbc.sql(
                         """
                         update two_factor
@@ -195,29 +164,7 @@ public class TwoFactorService {
                 .param("customer", user.id().value())
                 .param("codes", codes.stream().map(this::hash).toArray(byte[][]::new))
                 .update();
-    }
-
-    /// Removes two-factor authentication. All logins and passkeys end if their role depends on it,
-    /// and also if an administrator removes it, because the lost phone may be logged in.
-    ///
-    /// @return whether there was one
-    boolean remove(CustomerId id, CustomerId removedBy) {
-        return transaction.execute(_ -> {
-            var user = users.findLockedById(id.value()).orElse(null);
-            if (user == null || !delete(id)) {
-                return false;
-            }
-            if (isRequiredFor(user) || !removedBy.equals(id)) {
-                passkeys.removeAll(id);
-                sessions.endAllBut(null, id);
-            }
-            if (!removedBy.equals(id)) {
-                securityChanges.reportAbout(
-                        user, SecurityChange.TWO_FACTOR_RESET, removedBy, List.of());
-                recovery.recover(user);
-            }
-            return true;
-        });
+        return codes;
     }
 
     /// Removes two-factor authentication and its lockout after wrong codes. The caller ends the
@@ -227,7 +174,7 @@ public class TwoFactorService {
         attempts.reset(user.email(), ANY_CLIENT);
     }
 
-    private boolean delete(CustomerId id) {
+    boolean delete(CustomerId id) {
         return jdbc.sql("delete from two_factor where customer_id = :customer")
                         .param("customer", id.value())
                         .update()

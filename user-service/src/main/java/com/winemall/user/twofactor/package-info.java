@@ -1,6 +1,14 @@
 /// Two-factor authentication: codes of an app on the user's phone.
 @ApplicationModule(
-        allowedDependencies = {"domain", "passkey", "password", "secret", "session", "staff"})
+        allowedDependencies = {
+            "authentication",
+            "domain",
+            "passkey",
+            "password",
+            "secret",
+            "session",
+            "staff"
+        })
 @NullMarked
 package com.winemall.user.twofactor;
 

@@ -2,6 +2,7 @@ package com.winemall.user.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.user.validation.PersonName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;

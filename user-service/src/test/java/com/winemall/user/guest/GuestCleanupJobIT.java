@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.test.TestClock;
 import com.winemall.user.Api;
+import com.winemall.user.FakeOrderService;
 import com.winemall.user.UserServiceTest;
-import com.winemall.user.directory.FakeOrderService;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.env.MockEnvironment;
 import org.springframework.transaction.support.TransactionOperations;
@@ -40,37 +41,25 @@ class TwoFactorIT {
     private static final String MY_TWO_FACTOR = "/api/users/me/two-factor";
     private static final String BASE_32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
-    private final AccountRecovery recovery;
-    private final SecurityChangePublisher securityChanges;
-    private final PasskeyRepository passkeys;
     private final Api api;
     private final TestClock clock;
     private final UserRepository users;
-    private final SessionRepository sessions;
     private final JdbcClient jdbc;
     private final LoginAttemptLimiter attempts;
     private final ServiceSecret secret;
     private final TransactionOperations transaction;
 
     TwoFactorIT(
-            AccountRecovery recovery,
-            SecurityChangePublisher securityChanges,
-            PasskeyRepository passkeys,
             Api api,
             TestClock clock,
             UserRepository users,
-            SessionRepository sessions,
             JdbcClient jdbc,
             LoginAttemptLimiter attempts,
             ServiceSecret secret,
             TransactionOperations transaction) {
-        this.recovery = recovery;
-        this.securityChanges = securityChanges;
-        this.passkeys = passkeys;
         this.api = api;
         this.clock = clock;
         this.users = users;
-        this.sessions = sessions;
         this.jdbc = jdbc;
         this.attempts = attempts;
         this.secret = secret;
@@ -193,7 +182,11 @@ class TwoFactorIT {
     }
 
     @Test
-    void in_a_real_shop_staff_have_their_role_only_while_they_have_it() {
+    void in_a_real_shop_staff_have_their_role_only_while_they_have_it(
+            @Autowired AccountRecovery recovery,
+            @Autowired SecurityChangePublisher securityChanges,
+            @Autowired PasskeyRepository passkeys,
+            @Autowired SessionRepository sessions) {
         var strict = factorsOf(new MockEnvironment(), false);
         var demo = new MockEnvironment().withProperty(Providers.PAYMENTS, "SIMULATOR");
         var account = api.aUser();
@@ -209,7 +202,9 @@ class TwoFactorIT {
         assertThat(strict.roleOf(user)).isEqualTo(Role.SUPPORT);
         assertThat(api.get("/api/staff?size=100", bearer(api.administratorToken())).body())
                 .contains("\"twoFactor\":true");
-        strict.remove(user.id(), user.id());
+        new TwoFactorChangeHandler(
+                        recovery, securityChanges, passkeys, users, sessions, transaction, strict)
+                .remove(user.id(), user.id());
         assertThat(api.isRevoked(account.accessToken())).isTrue();
     }
 
@@ -263,19 +258,7 @@ class TwoFactorIT {
 
     private TwoFactorService factorsOf(MockEnvironment shop, boolean requiredForStaff) {
         var settings = new TwoFactorSettings(requiredForStaff);
-        return new TwoFactorService(
-                recovery,
-                securityChanges,
-                passkeys,
-                jdbc,
-                attempts,
-                secret,
-                users,
-                sessions,
-                settings,
-                shop,
-                transaction,
-                clock);
+        return new TwoFactorService(jdbc, attempts, secret, settings, shop, transaction, clock);
     }
 
     private byte[] enrol(Account user) {

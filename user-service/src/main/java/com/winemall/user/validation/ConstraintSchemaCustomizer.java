@@ -1,4 +1,4 @@
-package com.winemall.user.domain;
+package com.winemall.user.validation;
 
 import com.winemall.user.password.PasswordLength;
 import io.swagger.v3.core.converter.AnnotatedType;

@@ -1,4 +1,4 @@
-package com.winemall.user.domain;
+package com.winemall.user.authentication;
 
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
@@ -6,6 +6,11 @@ import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.user.UserProblem;
+import com.winemall.user.domain.AccountBlockedException;
+import com.winemall.user.domain.AccountDeletedException;
+import com.winemall.user.domain.EmailAddress;
+import com.winemall.user.domain.User;
+import com.winemall.user.domain.UserRepository;
 import com.winemall.user.password.LoginAttemptLimiter;
 import com.winemall.user.password.PasswordHasher;
 import jakarta.servlet.http.HttpServletRequest;

@@ -1,4 +1,4 @@
-package com.winemall.user.directory;
+package com.winemall.user.deletion;
 
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
@@ -7,7 +7,6 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
-import com.winemall.user.domain.DeleteAccountHandler;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserNotFoundException;
 import com.winemall.user.domain.UserRepository;
@@ -20,7 +19,7 @@ import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.web.client.RestClientException;
 
 /// Deletes a customer's account on their behalf, unless they take part in a running sale. A
-/// deletion withdraws the customer's entries and cancels their orders, so staff could otherwise use
+/// deletion removes the customer's entries and cancels their orders, so staff could otherwise use
 /// it to remove a rival (ADR 92).
 @Component
 class EraseCustomerHandler {

@@ -1,4 +1,4 @@
-package com.winemall.user.domain;
+package com.winemall.user.validation;
 
 import jakarta.validation.Constraint;
 import jakarta.validation.ConstraintValidator;

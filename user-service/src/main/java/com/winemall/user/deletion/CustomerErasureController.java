@@ -1,4 +1,4 @@
-package com.winemall.user.directory;
+package com.winemall.user.deletion;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.web.Caller;

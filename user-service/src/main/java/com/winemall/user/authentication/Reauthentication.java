@@ -1,8 +1,11 @@
-package com.winemall.user.domain;
+package com.winemall.user.authentication;
 
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.user.domain.AccountDeletedException;
+import com.winemall.user.domain.User;
+import com.winemall.user.domain.UserRepository;
 import com.winemall.user.session.SessionRepository;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;

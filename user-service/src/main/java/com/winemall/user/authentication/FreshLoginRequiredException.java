@@ -1,4 +1,4 @@
-package com.winemall.user.domain;
+package com.winemall.user.authentication;
 
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;

@@ -1,10 +1,19 @@
-package com.winemall.user.domain;
+package com.winemall.user.deletion;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.starter.database.PersonalDataEraser;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.user.authentication.PasswordVerifier;
+import com.winemall.user.authentication.VerifiedPassword;
+import com.winemall.user.domain.AccountDeletionListener;
+import com.winemall.user.domain.EmailAddress;
+import com.winemall.user.domain.FormerMailboxRepository;
+import com.winemall.user.domain.LastAdministratorGuard;
+import com.winemall.user.domain.User;
+import com.winemall.user.domain.UserEventPublisher;
+import com.winemall.user.domain.UserRepository;
 import com.winemall.user.session.RevocationRepository;
 import java.time.Clock;
 import java.util.List;

@@ -1,4 +1,4 @@
-package com.winemall.user.directory;
+package com.winemall.user;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -25,7 +25,7 @@ public final class FakeOrderService implements AutoCloseable {
         server.start();
     }
 
-    void setRunningSales(String customer, String json) {
+    public void setRunningSales(String customer, String json) {
         bodiesByPath.put("/lookups/customers/" + customer + "/running-sales", json);
     }
 

@@ -1,4 +1,4 @@
-package com.winemall.user.directory;
+package com.winemall.user.deletion;
 
 import static com.winemall.user.Api.PASSWORD;
 import static com.winemall.user.Api.bearer;
@@ -10,6 +10,7 @@ import com.winemall.test.TestClock;
 import com.winemall.user.Api;
 import com.winemall.user.Api.Account;
 import com.winemall.user.Api.Response;
+import com.winemall.user.FakeOrderService;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package com.winemall.user.domain;
+package com.winemall.user.validation;
 
 import com.winemall.contracts.Language;
 import com.winemall.settings.Languages;
