@@ -16,6 +16,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.notification.announcement.AnnouncementCorrectionJob;
 import com.winemall.notification.email.SomeEmails;
 import com.winemall.notification.provider.ses.SesServer;
+import com.winemall.notification.reminder.PeakForecastJob;
 import com.winemall.notification.reminder.PeakLoadGauges;
 import com.winemall.notification.reminder.ReminderJob;
 import com.winemall.notification.sending.EmailSending;
@@ -69,6 +70,7 @@ class RemindersAndAnnouncementsIT {
             new ArrayList<>(List.of(new SaleLookup.Item(wine, 70_000L, null)));
     private final UUID group = UUID.randomUUID();
     private final Instant now = TestClock.now().truncatedTo(ChronoUnit.SECONDS);
+    @Autowired private PeakForecastJob peakForecast;
 
     RemindersAndAnnouncementsIT(
             @LocalServerPort int port, JdbcClient jdbc, ReminderJob job, EmailSending sending) {
@@ -88,10 +90,10 @@ class RemindersAndAnnouncementsIT {
     void cancel_the_scheduled_runs(
             @Autowired ScheduledAnnotationBeanPostProcessor schedules,
             @Autowired AnnouncementCorrectionJob corrections,
-            @Autowired PeakLoadGauges gauges) {
+            @Autowired PeakForecastJob forecast) {
         schedules.postProcessBeforeDestruction(job, "reminderJob");
         schedules.postProcessBeforeDestruction(corrections, "announcementCorrectionJob");
-        schedules.postProcessBeforeDestruction(gauges, "rushGauges");
+        schedules.postProcessBeforeDestruction(forecast, "peakForecastJob");
     }
 
     @BeforeEach
@@ -523,9 +525,9 @@ class RemindersAndAnnouncementsIT {
                 .endsWith("새 와인");
     }
 
-    private static void assertPeak(
+    private void assertPeak(
             PeakLoadGauges gauges, MeterRegistry meters, double releases, double customers) {
-        gauges.forecast();
+        peakForecast.forecast();
         gauges.count();
         assertThat(meters.get("winemall.peak.releases").gauge().value()).isEqualTo(releases);
         assertThat(meters.get("winemall.peak.customers").gauge().value()).isEqualTo(customers);

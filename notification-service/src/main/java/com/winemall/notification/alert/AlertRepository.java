@@ -1,13 +1,12 @@
 package com.winemall.notification.alert;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.monitoring.AlertRule;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -93,15 +92,15 @@ class AlertRepository {
                         group by name
                         order by since, name
                         """)
-                .query((row, _) -> {
-                    var services = List.of((String[]) row.getArray("services").getArray());
-                    var since = instant(row, "since");
-                    return AlertRule.named(row.getString("name"))
-                            .map(rule -> FiringAlert.of(rule, services, since));
-                })
+                .query(RecordMapper.of(Firing.class))
                 .list()
                 .stream()
-                .flatMap(Optional::stream)
+                .flatMap(it ->
+                        AlertRule.named(it.name)
+                                .map(rule -> FiringAlert.of(rule, it.services, it.since))
+                                .stream())
                 .toList();
     }
+
+    private record Firing(String name, List<String> services, Instant since) {}
 }

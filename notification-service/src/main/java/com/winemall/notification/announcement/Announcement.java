@@ -3,6 +3,7 @@ package com.winemall.notification.announcement;
 import com.winemall.notification.content.NoticeEmail;
 import com.winemall.notification.email.EmailQueryRepository.Delivery;
 import com.winemall.starter.database.jpa.EntityWithAssignedId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
@@ -170,14 +171,11 @@ public final class Announcement extends EntityWithAssignedId<UUID> {
 
     /// @param content the content of the emails created so far
     /// @param writtenUntil the id of the last customer whose email is written
+    @RecordBuilder
     record Progress(
             NoticeEmail.@Nullable Announcement content,
             @Nullable UUID writtenUntil,
             boolean allWritten,
-            Delivery delivery) {
-
-        Progress with(Delivery counted) {
-            return new Progress(content, writtenUntil, allWritten, counted);
-        }
-    }
+            Delivery delivery)
+            implements AnnouncementProgressBuilder.With {}
 }

@@ -107,7 +107,7 @@ public class AnnouncementCorrectionJob {
         var sale = Objects.requireNonNull(correction.sale());
         boolean moved = !sale.hasTimesOf(before.sale());
         if (moved) {
-            unsentEmails.withdrawAll(before.cause());
+            unsentEmails.cancelAll(before.cause());
         } else if (before.checked()) {
             return;
         }
@@ -122,7 +122,7 @@ public class AnnouncementCorrectionJob {
 
     private void end(TrackedSale last) {
         var sale = last.sale();
-        unsentEmails.withdrawAll(last.cause());
+        unsentEmails.cancelAll(last.cause());
         if (clock.instant()
                 .isBefore(Objects.requireNonNullElse(sale.opensToAllAt(), sale.opensAt()))) {
             var wine = sale.titleWith(last.content().wines());

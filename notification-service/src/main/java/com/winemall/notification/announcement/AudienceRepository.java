@@ -1,6 +1,7 @@
 package com.winemall.notification.announcement;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,7 @@ class AudienceRepository {
                 .param("group", group)
                 .param("after", after)
                 .param("max", max)
-                .query((row, _) -> new CustomerId(row.getObject("id", UUID.class)))
+                .query(RecordMapper.column(CustomerId.class))
                 .list();
     }
 

@@ -1,12 +1,6 @@
 package com.winemall.notification.announcement;
 
 import com.winemall.notification.NotificationProblem;
-import com.winemall.notification.content.NoticeEmail;
-import com.winemall.notification.email.Addressee;
-import com.winemall.notification.email.Email;
-import com.winemall.notification.email.EmailRepository;
-import com.winemall.notification.template.EmailPreviewRenderer;
-import com.winemall.notification.template.RequestedLanguage;
 import com.winemall.settings.ShopUrl;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
@@ -15,7 +9,6 @@ import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.ValidEmailAddress;
 import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
@@ -26,15 +19,10 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
-import jakarta.validation.constraints.NotNull;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import org.springframework.data.domain.PageRequest;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -44,11 +32,10 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Lets administrators write an announcement, and see and test its email.
+/// Lets administrators write an announcement.
 @Tag(name = "Announcement")
 @RestController
 @RequestMapping("/api/announcements")
@@ -56,8 +43,6 @@ class DraftController {
 
     private final AnnouncementRepository announcements;
     private final AnnouncementContentFactory contents;
-    private final EmailPreviewRenderer emailPreviewRenderer;
-    private final EmailRepository emails;
     private final IdempotencyService idempotency;
     private final TransactionOperations transaction;
     private final IdGenerator ids;
@@ -66,16 +51,12 @@ class DraftController {
     DraftController(
             AnnouncementRepository announcements,
             AnnouncementContentFactory contents,
-            EmailPreviewRenderer emailPreviewRenderer,
-            EmailRepository emails,
             IdempotencyService idempotency,
             TransactionOperations transaction,
             IdGenerator ids,
             ShopUrl url) {
         this.announcements = announcements;
         this.contents = contents;
-        this.emailPreviewRenderer = emailPreviewRenderer;
-        this.emails = emails;
         this.idempotency = idempotency;
         this.transaction = transaction;
         this.ids = ids;
@@ -105,7 +86,7 @@ class DraftController {
     @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/{id}")
     AnnouncementView find(@PathVariable UUID id) {
-        return require(id).view();
+        return announcements.findOneById(id).orElseThrow(() -> notFound(id)).view();
     }
 
     @Operation(
@@ -173,94 +154,9 @@ class DraftController {
         transaction.executeWithoutResult(_ -> announcements.delete(lockDraft(id)));
     }
 
-    /// Once the sending has begun, this shows the email that the customers got.
-    ///
-    /// @param id the announcement ID
-    /// @param language the email language: `KO`, `EN` or an additional shop language
-    @Operation(
-            summary = "Preview an announcement",
-            description =
-                    """
-                    Returns the rendered email. Once sending has started, this is the email that
-                    customers received.
-                    """)
-    @RolesAllowed("ADMIN")
-    @ProblemCodes({"404 NOT_FOUND", "409 NOTHING_TO_ANNOUNCE"})
-    @GetMapping("/{id}/preview")
-    EmailPreviewRenderer.EmailPreview preview(
-            @PathVariable UUID id,
-            @RequestParam @Schema(allowableValues = {"KO", "EN"}) String language) {
-        return emailPreviewRenderer.preview(content(id), RequestedLanguage.of(language));
-    }
-
-    /// The console shows this document in a frame, because its own Content-Security-Policy forbids
-    /// the inline styles of emails. The sandbox allows no scripts or forms. It keeps the shop's
-    /// origin, because the gateway rejects the pictures of a document whose origin is `null`.
-    ///
-    /// @param id the announcement ID
-    /// @param language the email language: `KO`, `EN` or an additional shop language
-    @Operation(
-            summary = "Preview an announcement as HTML",
-            description = "Returns the rendered email as an HTML document.")
-    @RolesAllowed("ADMIN")
-    @ProblemCodes({"404 NOT_FOUND", "409 NOTHING_TO_ANNOUNCE"})
-    @GetMapping("/{id}/email")
-    @ApiResponse(
-            responseCode = "200",
-            content =
-                    @Content(
-                            mediaType = MediaType.TEXT_HTML_VALUE,
-                            schema = @Schema(type = "string")))
-    ResponseEntity<String> email(
-            @PathVariable UUID id,
-            @RequestParam @Schema(allowableValues = {"KO", "EN"}) String language) {
-        return ResponseEntity.ok()
-                .contentType(new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8))
-                .header(
-                        "Content-Security-Policy",
-                        "sandbox allow-same-origin; default-src 'none'; style-src 'unsafe-inline'; img-src %s; frame-ancestors 'self'"
-                                .formatted(url.base()))
-                .body(
-                        emailPreviewRenderer
-                                .preview(content(id), RequestedLanguage.of(language))
-                                .html());
-    }
-
-    /// @param id the announcement ID
-    @Operation(
-            summary = "Send a test announcement",
-            description = "Sends the email only to `address`, in the given language.")
-    @RolesAllowed("ADMIN")
-    @ProblemCodes({"404 NOT_FOUND", "409 NOTHING_TO_ANNOUNCE"})
-    @PostMapping("/{id}/tests")
-    @ResponseStatus(HttpStatus.ACCEPTED)
-    void test(@PathVariable UUID id, @Valid @RequestBody NewAnnouncementTest body) {
-        var content = content(id).asTest();
-        var email = emails.newId();
-        emails.enqueue(
-                List.of(
-                        new Email(
-                                email,
-                                id + "/test/" + email,
-                                null,
-                                new Addressee.Address(
-                                        body.address(), RequestedLanguage.of(body.language())),
-                                content)));
-    }
-
     private void requireValid(AnnouncementDraft draft) {
         draft.requireComplete();
         contents.require(draft);
-    }
-
-    private NoticeEmail.Announcement content(UUID id) {
-        var announcement = require(id);
-        return Objects.requireNonNullElseGet(
-                announcement.progress().content(), () -> contents.require(announcement.draft()));
-    }
-
-    private Announcement require(UUID id) {
-        return announcements.findOneById(id).orElseThrow(() -> notFound(id));
     }
 
     private Announcement lockDraft(UUID id) {
@@ -277,12 +173,4 @@ class DraftController {
     static ProblemException notFound(UUID id) {
         return new ProblemException(CommonProblem.NOT_FOUND, "There is no announcement " + id);
     }
-
-    /// A request to send a test email.
-    ///
-    /// @param address the recipient's email address
-    /// @param language the email language: `KO`, `EN` or an additional shop language
-    record NewAnnouncementTest(
-            @NotNull @ValidEmailAddress String address,
-            @NotNull @Schema(allowableValues = {"KO", "EN"}) String language) {}
 }

@@ -76,7 +76,7 @@ class SuppressionRepository {
                         where s.id = :id
                         """)
                 .param("id", id)
-                .query((row, _) -> row.getObject("id", UUID.class))
+                .query(RecordMapper.column(UUID.class))
                 .list();
     }
 

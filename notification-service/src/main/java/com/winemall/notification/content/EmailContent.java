@@ -33,7 +33,7 @@ public interface EmailContent {
         }
     }
 
-    /// Sent only to a customer who consents to marketing at that moment, and otherwise withdrawn.
+    /// Sent only to a customer who consents to marketing at that moment, and otherwise cancelled.
     /// Its template and headers get the customer's link to unsubscribe.
     interface NeedsConsent extends EmailContent {}
 

@@ -1,7 +1,5 @@
 package com.winemall.notification.customer;
 
-import static java.util.Comparator.comparingLong;
-
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.AccountState;
@@ -10,20 +8,14 @@ import com.winemall.notification.content.AccountEmail;
 import com.winemall.notification.email.Addressee;
 import com.winemall.notification.email.Email;
 import com.winemall.notification.email.EmailLockRepository;
-import com.winemall.notification.email.EmailRecipientRepository;
 import com.winemall.notification.email.EmailRepository;
 import com.winemall.notification.email.EmailRetention;
-import com.winemall.notification.reminder.ReminderRepository;
-import com.winemall.notification.restock.RestockSubscriptionRepository;
 import com.winemall.notification.webhook.CustomerWebhookPublisher;
 import com.winemall.settings.Languages;
-import com.winemall.starter.database.PersonalDataEraser;
 import com.winemall.starter.messaging.BatchListener;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
@@ -35,36 +27,24 @@ class CustomerEventListener extends BatchListener<UserEvent> {
     /// Article 62-2 of the decree to Korea's Network Act allows this long to confirm a decision.
     private static final Duration CONFIRMED_WITHIN = Duration.ofDays(14);
 
-    private final CustomerRepository customers;
-    private final RestockSubscriptionRepository subscriptions;
-    private final ReminderRepository reminders;
-    private final PersonalDataEraser eraser;
     private final EmailRepository emails;
-    private final EmailRecipientRepository recipients;
     private final EmailRetention retention;
     private final EmailLockRepository locks;
     private final CustomerWebhookPublisher webhooks;
+    private final CustomerReadModelUpdater readModel;
 
     CustomerEventListener(
-            CustomerRepository customers,
-            RestockSubscriptionRepository subscriptions,
-            ReminderRepository reminders,
-            PersonalDataEraser eraser,
             EmailRepository emails,
-            EmailRecipientRepository recipients,
             EmailRetention retention,
             EmailLockRepository locks,
-            CustomerWebhookPublisher webhooks) {
+            CustomerWebhookPublisher webhooks,
+            CustomerReadModelUpdater readModel) {
         super(Topics.USER_EVENTS, "customer");
-        this.customers = customers;
-        this.subscriptions = subscriptions;
-        this.reminders = reminders;
-        this.eraser = eraser;
         this.emails = emails;
-        this.recipients = recipients;
         this.retention = retention;
         this.locks = locks;
         this.webhooks = webhooks;
+        this.readModel = readModel;
     }
 
     @Override
@@ -76,24 +56,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
             locks.lockAll();
             webhooks.store(deletions);
         }
-        Map<CustomerId, StoredCustomer> newest = new HashMap<>();
-        events.stream()
-                .flatMap(StoredCustomer::of)
-                .sorted(comparingLong(StoredCustomer::version))
-                .forEach(customer -> newest.put(customer.id(), customer));
-        if (!newest.isEmpty()) {
-            retention.eraseAddresses(
-                    newest.values().stream()
-                            .filter(StoredCustomer::isDeleted)
-                            .map(StoredCustomer::id)
-                            .toList());
-            var changed = customers.store(newest.values());
-            subscriptions.delete(changed.deleted());
-            reminders.delete(changed.deleted());
-            recipients.release(changed.reachable());
-            recipients.drop(changed.deleted());
-            eraser.erase(changed.deleted());
-        }
+        readModel.update(events);
         emails.enqueue(events.stream().flatMap(this::emails).toList());
     }
 

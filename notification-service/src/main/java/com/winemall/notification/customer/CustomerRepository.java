@@ -7,6 +7,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.MarketingDecision;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.HashSet;
@@ -123,7 +124,7 @@ class CustomerRepository {
     Set<CustomerId> findDeleted(Collection<CustomerId> customers) {
         return jdbc.sql("select id from customer where id = any(:ids::uuid[]) and deleted")
                 .param("ids", texts(customers, id -> id))
-                .query((row, _) -> new CustomerId(row.getObject("id", UUID.class)))
+                .query(RecordMapper.column(CustomerId.class))
                 .set();
     }
 

@@ -2,6 +2,7 @@ package com.winemall.notification.email;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+import static java.util.stream.Collectors.toMap;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
@@ -13,7 +14,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -129,7 +129,7 @@ public class EmailQueryRepository {
     public List<UUID> customerIdsOf(EmailId id) {
         return jdbc.sql("select customer_id from email where id = :id and customer_id is not null")
                 .param("id", id.value())
-                .query((row, _) -> row.getObject("customer_id", UUID.class))
+                .query(RecordMapper.column(UUID.class))
                 .list();
     }
 
@@ -153,8 +153,8 @@ public class EmailQueryRepository {
     /// index scan from reading all future reminders. It excludes no retries, because those are due
     /// within minutes, and no claimed emails, whose leases have the database's time.
     public Map<EmailKind, Waiting> waiting() {
-        Map<EmailKind, Waiting> waiting = new EnumMap<>(EmailKind.class);
-        jdbc.sql(
+        return jdbc
+                .sql(
                         """
                         select kind, count(*) as emails,
                                extract(epoch from :now - min(first_due_at)
@@ -171,14 +171,10 @@ public class EmailQueryRepository {
                 .param("now", utc(clock.instant()))
                 .param("beyondShare", EmailPriority.BEYOND_SHARE.rank)
                 .param("kinds", EmailKind.NAMES.toArray(String[]::new))
-                .query(row -> {
-                    waiting.put(
-                            EmailKind.valueOf(row.getString("kind")),
-                            new Waiting(
-                                    row.getLong("emails"),
-                                    Duration.ofSeconds(row.getLong("oldest_age"))));
-                });
-        return waiting;
+                .query(WaitingKind.MAPPER)
+                .list()
+                .stream()
+                .collect(toMap(WaitingKind::kind, WaitingKind::waiting));
     }
 
     /// Counts the emails of all kinds that are due or being sent.
@@ -248,7 +244,7 @@ public class EmailQueryRepository {
         if (!orders.isEmpty()) {
             jdbc.sql(
                             """
-                            select requested.id, newest.content ->> :name as due_at
+                            select requested.id::uuid, (newest.content ->> :name)::timestamptz as due_at
                             from unnest(:orders::text[]) as requested (id),
                                  lateral (select content
                                           from email
@@ -260,11 +256,9 @@ public class EmailQueryRepository {
                     .param("name", name)
                     .param("orders", texts(orders, id -> id))
                     .param("kinds", texts(List.of(kinds), kind -> kind))
-                    .query(row -> {
-                        deadlines.put(
-                                new OrderId(UUID.fromString(row.getString("id"))),
-                                Instant.parse(row.getString("due_at")));
-                    });
+                    .query(RecordMapper.of(Deadline.class))
+                    .list()
+                    .forEach(it -> deadlines.put(it.id, it.dueAt));
         }
         return deadlines;
     }
@@ -361,6 +355,16 @@ public class EmailQueryRepository {
     /// @param oldestAge the time since the oldest email first became due. Emails over a customer's
     ///   share are excluded, so that one customer cannot trigger an alert
     public record Waiting(long emails, Duration oldestAge) {}
+
+    private record WaitingKind(EmailKind kind, Waiting waiting) {
+
+        static final RecordMapper<WaitingKind> MAPPER =
+                RecordMapper.of(WaitingKind.class)
+                        .flatten(Waiting.class)
+                        .nullFor("oldestAge", Duration.ZERO);
+    }
+
+    private record Deadline(OrderId id, Instant dueAt) {}
 
     /// A filter for emails. Fields that are null do not restrict the list.
     ///

@@ -6,13 +6,11 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.CustomerId;
 import com.winemall.notification.content.EmailKind;
 import com.winemall.starter.IdGenerator;
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -138,7 +136,7 @@ public class EmailRepository {
                 .param("hourlyQuota", EmailPriority.SHARE_PER_HOUR)
                 .param("overQuota", EmailPriority.BEYOND_SHARE.rank)
                 .param("unconfirmed", EmailPriority.UNCONFIRMED.rank)
-                .query(EmailRepository::id)
+                .query(RecordMapper.column(EmailId.class))
                 .set();
     }
 
@@ -148,10 +146,6 @@ public class EmailRepository {
                 .param("feedback", feedback)
                 .param("id", id.value())
                 .update();
-    }
-
-    public static EmailId id(ResultSet row, int number) throws SQLException {
-        return new EmailId(row.getObject("id", UUID.class));
     }
 
     private static @Nullable String[] ofSource(

@@ -6,6 +6,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.EmailKind;
 import com.winemall.notification.content.OfferEmail;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;
@@ -80,7 +81,7 @@ public class EmailResendRepository {
     }
 
     /// Makes the emails in doubt due again, each only once, if their kind [allows
-    /// it][EmailKind#isResentInDoubt]. One that a later email has replaced is withdrawn instead,
+    /// it][EmailKind#isResentInDoubt]. One that a later email has replaced is cancelled instead,
     /// and so is one that its claim finds to be expired or settled.
     ///
     /// An email is left to staff if it is so old that its cause may have been settled and forgotten
@@ -135,7 +136,7 @@ public class EmailResendRepository {
                 .param("kinds", texts(RESENT_IN_DOUBT, name -> name))
                 .param("states", texts(STATES, name -> name))
                 .param("links", texts(LINKS, name -> name))
-                .query(EmailRepository::id)
+                .query(RecordMapper.column(EmailId.class))
                 .set();
     }
 }

@@ -5,6 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.starter.IdGenerator;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Clock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +83,7 @@ public class OrderRecipientRepository {
                         """
                                 .formatted(ABOUT_ORDER))
                 .param("order", order)
-                .query(EmailRepository::id)
+                .query(RecordMapper.column(EmailId.class))
                 .list();
     }
 

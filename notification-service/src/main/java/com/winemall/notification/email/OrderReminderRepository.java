@@ -11,6 +11,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
 import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
 import com.winemall.contracts.order.OrderEvent.PickupStoreRelocated;
 import com.winemall.notification.content.EmailKind;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import java.time.Clock;
@@ -20,7 +21,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -67,7 +67,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                         %s and cause = any(:causes::text[]) and %s
                         """
                                 .formatted(
-                                        UnsentEmailRepository.WITHDRAW,
+                                        UnsentEmailRepository.CANCEL,
                                         endsWithCause("email", "sent_count")))
                 .param("now", utc(clock.instant()))
                 .param("causes", texts(causes, cause -> cause))
@@ -115,7 +115,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
         }
         jdbc.sql(
                         "%s and cause = any(:orders::text[]) and kind in (%s, 'PAYMENT_REMINDER')"
-                                .formatted(UnsentEmailRepository.WITHDRAW, PAYMENT_REQUEST_KINDS))
+                                .formatted(UnsentEmailRepository.CANCEL, PAYMENT_REQUEST_KINDS))
                 .param("orders", texts(orders, id -> id))
                 .update();
     }
@@ -228,7 +228,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                 .param(
                         "fields",
                         texts(revisions, it -> JsonMapper.shared().writeValueAsString(it.fields())))
-                .query((row, _) -> new OrderId(row.getObject(1, UUID.class)))
+                .query(RecordMapper.column(OrderId.class))
                 .set();
     }
 

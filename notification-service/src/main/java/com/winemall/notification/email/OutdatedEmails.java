@@ -1,6 +1,6 @@
 package com.winemall.notification.email;
 
-/// The SQL that determines which emails a later one has made untrue. Such an email is withdrawn if
+/// The SQL that determines which emails a later one has made untrue. Such an email is cancelled if
 /// it still waits, and staff cannot send it again.
 public final class OutdatedEmails {
 
@@ -21,7 +21,7 @@ public final class OutdatedEmails {
 
     /// The kinds about orders that are checked before they are sent, as an SQL list.
     /// `PAYMENT_REQUEST` is checked too, unless it announces a ballot win.
-    /// [OrderReminderRepository] withdraws the other payment requests.
+    /// [OrderReminderRepository] cancels the other payment requests.
     public static final String CHECKED_KINDS =
             WHERE_IT_IS + ", 'ADDRESS_CHANGED', 'WAIT_STARTED', " + HOW_TO_PAY;
 

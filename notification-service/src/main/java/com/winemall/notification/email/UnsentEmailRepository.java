@@ -7,6 +7,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.EmailKind;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -16,14 +17,14 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Withdraws, rewrites and deletes queued emails. [OrderReminderRepository] has the changes that
+/// Cancels, rewrites and deletes queued emails. [OrderReminderRepository] has the changes that
 /// follow from the course of an order.
 @Repository
 public class UnsentEmailRepository {
 
-    /// Withdraws the emails that match the condition which is appended, unless the request to the
+    /// Cancels the emails that match the condition which is appended, unless the request to the
     /// provider has begun.
-    static final String WITHDRAW =
+    static final String CANCEL =
             """
             update email
             set status = 'WITHDRAWN', claim = null
@@ -37,12 +38,12 @@ public class UnsentEmailRepository {
         this.jdbc = jdbc;
     }
 
-    /// Withdraws a customer's unsent emails of one kind.
+    /// Cancels a customer's unsent emails of one kind.
     ///
-    /// @return how many were withdrawn
-    public int withdraw(CustomerId customer, EmailKind kind, String causePrefix) {
+    /// @return how many were cancelled
+    public int cancel(CustomerId customer, EmailKind kind, String causePrefix) {
         return jdbc.sql(
-                        WITHDRAW
+                        CANCEL
                                 + "and customer_id = :customer and kind = :kind"
                                 + " and starts_with(cause, :prefix)")
                 .param("customer", customer.value())
@@ -51,9 +52,9 @@ public class UnsentEmailRepository {
                 .update();
     }
 
-    /// Withdraws all unsent emails about this cause.
-    public void withdrawAll(String cause) {
-        jdbc.sql(WITHDRAW + "and cause = :cause").param("cause", cause).update();
+    /// Cancels all unsent emails about this cause.
+    public void cancelAll(String cause) {
+        jdbc.sql(CANCEL + "and cause = :cause").param("cause", cause).update();
     }
 
     /// Replaces the content of the emails about this cause that still wait.
@@ -91,11 +92,11 @@ public class UnsentEmailRepository {
                 .param("orders", texts(invoices, InvoiceIssued::orderId))
                 .param("numbers", texts(invoices, InvoiceIssued::number))
                 .param("now", utc(now))
-                .query((row, _) -> row.getObject("id", UUID.class))
+                .query(RecordMapper.column(UUID.class))
                 .set();
     }
 
-    /// Deletes those of these emails that still wait. Unlike withdrawing them, this leaves room for
+    /// Deletes those of these emails that still wait. Unlike cancelling them, this leaves room for
     /// another email about the same cause.
     public void deleteWaiting(Collection<EmailId> ids) {
         if (ids.isEmpty()) {

@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 @Component
 class InvoiceListener extends EmailListener<InvoiceIssued> {
 
-    /// The email of an enclosed invoice is only a fallback. The sender withdraws it once the
+    /// The email of an enclosed invoice is only a fallback. The sender cancels it once the
     /// confirmation has delivered the invoice (ADR 11).
     private static final Duration FALLBACK_DELAY = Duration.ofMinutes(5);
 

@@ -3,6 +3,7 @@ package com.winemall.notification.order;
 import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -25,7 +26,7 @@ class NewOrderRecipientRepository {
 
     List<String> all() {
         return jdbc.sql("select address from new_order_recipient order by address")
-                .query((row, _) -> row.getString("address"))
+                .query(RecordMapper.column(String.class))
                 .list();
     }
 

@@ -5,7 +5,7 @@ import com.winemall.contracts.order.OrderEvent;
 import java.util.Locale;
 
 /// The causes of the emails about an order's events. A customer gets one email of each kind for a
-/// cause, and the reminders of a cause that is settled are withdrawn.
+/// cause, and the reminders of a cause that is settled are cancelled.
 final class OrderEmailCauses {
 
     private OrderEmailCauses() {}
@@ -42,7 +42,7 @@ final class OrderEmailCauses {
     }
 
     /// The pick-up reminder needs a cause of its own. The order's id is the cause of the payment
-    /// reminder and is already settled by then, so a reminder with it would be withdrawn.
+    /// reminder and is already settled by then, so a reminder with it would be cancelled.
     static String pickupCauseOf(OrderEvent event) {
         return event.orderId() + "/pickup";
     }

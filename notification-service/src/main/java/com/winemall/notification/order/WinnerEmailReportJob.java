@@ -9,14 +9,14 @@ import com.winemall.contracts.reply.WinnerNotified;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.notification.content.OrderEmail;
 import com.winemall.notification.email.Email;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.PollingJob;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.OffsetDateTime;
+import java.time.Instant;
 import java.util.List;
-import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -72,7 +72,8 @@ class WinnerEmailReportJob implements PollingJob {
     @Override
     public int handleDue(int max) {
         var reports =
-                jdbc.sql(
+                jdbc
+                        .sql(
                                 """
                                 with finished as materialized (
                                     select id from email
@@ -83,22 +84,25 @@ class WinnerEmailReportJob implements PollingJob {
                                 update email set awaited = false
                                 from finished
                                 where email.id = finished.id
-                                returning cause, coalesce(sent_at, :now) as at
+                                returning cause::uuid as order_id, coalesce(sent_at, :now) as at
                                 """)
                         .param("now", utc(clock.instant()))
                         .param("max", max)
-                        .query((row, _) ->
-                                report(
-                                        row.getString("cause"),
-                                        row.getObject("at", OffsetDateTime.class)))
-                        .list();
+                        .query(RecordMapper.of(Notified.class))
+                        .list()
+                        .stream()
+                        .map(Notified::report)
+                        .toList();
         outbox.add(reports);
         return reports.size();
     }
 
-    private static Outgoing report(String order, OffsetDateTime at) {
-        var id = new CommandId(order + "/notified");
-        var reply = new WinnerNotified(id, new OrderId(UUID.fromString(order)), at.toInstant());
-        return Outgoing.to(Topics.ORDER_REPLIES, id.value(), reply);
+    private record Notified(OrderId orderId, Instant at) {
+
+        Outgoing report() {
+            var id = new CommandId(orderId + "/notified");
+            return Outgoing.to(
+                    Topics.ORDER_REPLIES, id.value(), new WinnerNotified(id, orderId, at));
+        }
     }
 }

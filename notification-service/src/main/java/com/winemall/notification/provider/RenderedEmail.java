@@ -2,6 +2,7 @@ package com.winemall.notification.provider;
 
 import com.winemall.notification.content.EmailKind;
 import com.winemall.notification.email.EmailId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param unsubscribe the one-click unsubscribe URL (RFC 8058)
 /// @param textForStaff the text without its secrets, to be stored; absent unless the email is about
 ///   an order
+@RecordBuilder
 public record RenderedEmail(
         EmailId id,
         EmailKind kind,
@@ -25,7 +27,8 @@ public record RenderedEmail(
         String html,
         @Nullable URI unsubscribe,
         @Nullable String textForStaff,
-        List<Attachment> attachments) {
+        List<Attachment> attachments)
+        implements RenderedEmailBuilder.With {
 
     private static final int REASON_LENGTH_MAX = 500;
 
@@ -34,9 +37,8 @@ public record RenderedEmail(
     }
 
     /// Returns this email with further attachments.
-    public RenderedEmail with(List<Attachment> files) {
-        var all = Stream.concat(attachments.stream(), files.stream()).toList();
-        return new RenderedEmail(id, kind, to, subject, text, html, unsubscribe, textForStaff, all);
+    public RenderedEmail attach(List<Attachment> files) {
+        return withAttachments(Stream.concat(attachments.stream(), files.stream()).toList());
     }
 
     /// Returns the headers that every provider has to add. The email's id is the same in both

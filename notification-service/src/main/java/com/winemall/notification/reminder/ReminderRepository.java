@@ -136,7 +136,7 @@ public class ReminderRepository {
                         """)
                 .param("customer", customer.value())
                 .param("now", utc(now))
-                .query((row, _) -> new SaleId(row.getObject("id", UUID.class)))
+                .query(RecordMapper.column(SaleId.class))
                 .list();
     }
 

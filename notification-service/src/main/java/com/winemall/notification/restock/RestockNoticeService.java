@@ -141,12 +141,12 @@ public class RestockNoticeService {
         }
     }
 
-    /// Ends the notice and withdraws emails that are not sent yet.
+    /// Ends the notice and cancels emails that are not sent yet.
     @Transactional
     public void unsubscribe(CustomerId customer, ProductId product) {
         locks.lock(EmailLockRepository.Group.RESTOCKS);
         subscriptions.unsubscribe(customer, product);
-        withdraw(customer, product);
+        cancel(customer, product);
     }
 
     /// Like [#unsubscribe], but also prevents later out-of-stock orders from subscribing the
@@ -157,7 +157,7 @@ public class RestockNoticeService {
     public boolean optOut(CustomerId customer, ProductId product) {
         locks.lock(EmailLockRepository.Group.RESTOCKS);
         boolean changed = subscriptions.optOut(customer, product);
-        withdraw(customer, product);
+        cancel(customer, product);
         log.atInfo()
                 .addKeyValue("customerId", customer)
                 .addKeyValue("productId", product)
@@ -165,8 +165,8 @@ public class RestockNoticeService {
         return changed;
     }
 
-    private void withdraw(CustomerId customer, ProductId product) {
-        unsentEmails.withdraw(customer, EmailKind.RESTOCK, causePrefix(product));
+    private void cancel(CustomerId customer, ProductId product) {
+        unsentEmails.cancel(customer, EmailKind.RESTOCK, causePrefix(product));
     }
 
     private Email email(StockReplenished restock, CustomerId customer) {

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -106,7 +105,7 @@ public class RestockSubscriptionRepository {
                         texts(restocks, it -> JsonMapper.shared().writeValueAsString(it.title())))
                 .param("availables", ints(restocks, StockReplenished::available))
                 .param("ats", texts(restocks, StockReplenished::at))
-                .query((row, _) -> new ProductId(row.getObject("product_id", UUID.class)))
+                .query(RecordMapper.column(ProductId.class))
                 .set();
     }
 
@@ -121,7 +120,7 @@ public class RestockSubscriptionRepository {
                         order by since desc, product_id
                         """)
                 .param("customer", customer.value())
-                .query((row, _) -> new ProductId(row.getObject("product_id", UUID.class)))
+                .query(RecordMapper.column(ProductId.class))
                 .list();
     }
 
@@ -225,7 +224,7 @@ public class RestockSubscriptionRepository {
                 .param("after", after == null ? null : after.value())
                 .param("max", max)
                 .param("emailsMax", emailsMax)
-                .query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class)))
+                .query(RecordMapper.column(CustomerId.class))
                 .list();
     }
 
@@ -363,8 +362,9 @@ public class RestockSubscriptionRepository {
     Optional<Language> languageOf(CustomerId customer) {
         return jdbc.sql("select locale from customer where id = :id and not deleted")
                 .param("id", customer.value())
-                .query((row, _) -> Languages.closestTo(row.getString("locale")))
-                .optional();
+                .query(String.class)
+                .optional()
+                .map(Languages::closestTo);
     }
 
     private record Ordered(CustomerId customer, ProductId product, @Nullable Instant madeBefore) {}

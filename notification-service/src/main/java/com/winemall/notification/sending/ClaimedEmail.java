@@ -3,6 +3,7 @@ package com.winemall.notification.sending;
 import com.winemall.contracts.CustomerId;
 import com.winemall.notification.content.EmailKind;
 import com.winemall.notification.email.EmailId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param content the JSON of an [EmailContent]
 /// @param attempts the number of attempts, including this one
 /// @param sendIn how long to wait after the claim before sending, to keep to the configured rate
+@RecordBuilder
 public record ClaimedEmail(
         EmailId id,
         UUID claim,
@@ -24,15 +26,5 @@ public record ClaimedEmail(
         Recipient recipient,
         String content,
         int attempts,
-        Duration sendIn) {
-
-    public ClaimedEmail withContent(String other) {
-        return new ClaimedEmail(
-                id, claim, kind, cause, customer, recipient, other, attempts, sendIn);
-    }
-
-    ClaimedEmail withSendIn(Duration other) {
-        return new ClaimedEmail(
-                id, claim, kind, cause, customer, recipient, content, attempts, other);
-    }
-}
+        Duration sendIn)
+        implements ClaimedEmailBuilder.With {}

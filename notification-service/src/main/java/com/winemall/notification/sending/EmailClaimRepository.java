@@ -8,7 +8,6 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.notification.content.EmailKind;
 import com.winemall.notification.email.EmailId;
 import com.winemall.notification.email.EmailPriority;
-import com.winemall.notification.email.EmailRepository;
 import com.winemall.notification.email.EmailSettings;
 import com.winemall.notification.email.EmailStatus;
 import com.winemall.notification.email.OrderReminderRepository;
@@ -21,7 +20,6 @@ import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
@@ -29,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapperResultSetExtractor;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
@@ -62,7 +61,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
 
     /// Selects and locks the due emails, each with its next status.
     ///
-    /// Outdated emails are withdrawn here, because every attempt passes through this query, in
+    /// Outdated emails are cancelled here, because every attempt passes through this query, in
     /// whatever order the messages arrived. An email that outdates another one waits while the
     /// other is being sent, so that it cannot overtake it. This works because instances claim one
     /// after the other, and see each other's claims.
@@ -172,8 +171,9 @@ class EmailClaimRepository implements RetentionPolicyProvider {
             select id, claim, kind, cause, customer_id, attempts, address, language,
                    case when unconfirmed then %s else content end as content,
                    case when not unconfirmed then name end as name,
-                   unsubscribe_token, unclaimed, guest, wait_nanos,
-                   %s as has_quota
+                   unsubscribe_token, unclaimed is true as unclaimed, guest is true as guest,
+                   wait_nanos,
+                   %s is true as has_quota
             from claimed, slot
             where status = 'SENDING'
             """
@@ -191,9 +191,9 @@ class EmailClaimRepository implements RetentionPolicyProvider {
             from email_rate_limit where id for update;
             """;
 
-    /// Withdraws the separate emails of the invoices that `finished` confirmations have delivered.
+    /// Cancels the separate emails of the invoices that `finished` confirmations have delivered.
     /// One that is locked is being claimed or dropped anyway.
-    private static final String WITHDRAW_ENCLOSED_INVOICES =
+    private static final String CANCEL_ENCLOSED_INVOICES =
             """
             update email
             set status = 'WITHDRAWN', last_error = 'sent with the order confirmation'
@@ -261,22 +261,49 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                         statements.execute(
                                 BEGIN_CLAIM + CLAIM,
                                 parameters,
-                                it -> readClaimed(it, slotLength)));
+                                EmailClaimRepository::readClaimed));
         limits.countClaimed(rows.size());
-        var emails = rows.stream().map(ClaimedRow::email).toList();
+        var emails =
+                IntStream.range(0, rows.size())
+                        .mapToObj(slot -> claimed(rows.get(slot), slotLength.multipliedBy(slot)))
+                        .toList();
         boolean hasQuota = rows.stream().anyMatch(ClaimedRow::hasQuota);
-        return hasQuota ? quotas.withdrawExcess(emails) : emails;
+        return hasQuota ? quotas.cancelExcess(emails) : emails;
     }
 
-    private List<ClaimedRow> readClaimed(PreparedStatement statement, Duration slotLength)
-            throws SQLException {
+    private static List<ClaimedRow> readClaimed(PreparedStatement statement) throws SQLException {
         statement.execute();
         statement.getMoreResults();
         try (var rows = statement.getResultSet()) {
-            return new RowMapperResultSetExtractor<>(
-                            (row, slot) -> claimedRow(row, slotLength.multipliedBy(slot)))
+            return new RowMapperResultSetExtractor<>(RecordMapper.of(ClaimedRow.class))
                     .extractData(rows);
         }
+    }
+
+    private ClaimedEmail claimed(ClaimedRow row, Duration slotStart) {
+        var shop = currentSettings.get();
+        var language =
+                row.language == null
+                        ? settings.staffLanguageIn(shop)
+                        : shop.languageFor(Languages.closestTo(row.language));
+        var recipient =
+                new Recipient(
+                        row.address,
+                        row.name,
+                        language,
+                        row.unsubscribeToken,
+                        row.unclaimed,
+                        row.guest);
+        return new ClaimedEmail(
+                row.id,
+                row.claim,
+                row.kind,
+                row.cause,
+                row.customerId,
+                recipient,
+                row.content,
+                row.attempts,
+                slotStart.plusNanos(row.waitNanos));
     }
 
     /// Records that the request to the provider starts. This must be committed before the request,
@@ -315,7 +342,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                 .param("claims", texts(emails, ClaimedEmail::claim))
                 .param("now", utc(clock.instant()))
                 .param("timeout", settings.sendTimeout().toMillis())
-                .query(EmailRepository::id)
+                .query(RecordMapper.column(EmailId.class))
                 .set();
     }
 
@@ -401,7 +428,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                         enclosed as (%s)
                         select id from finished
                         """
-                                .formatted(ifLocked, WITHDRAW_ENCLOSED_INVOICES))
+                                .formatted(ifLocked, CANCEL_ENCLOSED_INVOICES))
                 .param("ids", texts(attempts, attempt -> attempt.email().id()))
                 .param("claims", texts(attempts, attempt -> attempt.email().claim()))
                 .param("now", utc(clock.instant()))
@@ -413,39 +440,27 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                 .param("errors", texts(attempts, Attempt::error))
                 .param("messages", texts(attempts, Attempt::messageId))
                 .param("retries", longs(attempts, attempt -> attempt.retryIn().toMillis()))
-                .query(EmailRepository::id)
+                .query(RecordMapper.column(EmailId.class))
                 .set();
     }
 
-    private ClaimedRow claimedRow(ResultSet row, Duration slotStart) throws SQLException {
-        return new ClaimedRow(claimed(row, slotStart), row.getBoolean("has_quota"));
-    }
-
-    private ClaimedEmail claimed(ResultSet row, Duration slotStart) throws SQLException {
-        var customer = row.getObject("customer_id", UUID.class);
-        var language = row.getString("language");
-        return new ClaimedEmail(
-                new EmailId(row.getObject("id", UUID.class)),
-                row.getObject("claim", UUID.class),
-                EmailKind.valueOf(row.getString("kind")),
-                row.getString("cause"),
-                customer == null ? null : new CustomerId(customer),
-                new Recipient(
-                        row.getString("address"),
-                        row.getString("name"),
-                        language == null
-                                ? settings.staffLanguageIn(currentSettings.get())
-                                : currentSettings.get().languageFor(Languages.closestTo(language)),
-                        row.getString("unsubscribe_token"),
-                        row.getBoolean("unclaimed"),
-                        row.getBoolean("guest")),
-                row.getString("content"),
-                row.getInt("attempts"),
-                slotStart.plusNanos(row.getLong("wait_nanos")));
-    }
-
     /// @param hasQuota whether [EmailQuotaLimiter] may have to count the email
-    private record ClaimedRow(ClaimedEmail email, boolean hasQuota) {}
+    private record ClaimedRow(
+            EmailId id,
+            UUID claim,
+            EmailKind kind,
+            String cause,
+            @Nullable CustomerId customerId,
+            String address,
+            @Nullable String name,
+            @Nullable String language,
+            @Nullable String unsubscribeToken,
+            boolean unclaimed,
+            boolean guest,
+            String content,
+            int attempts,
+            long waitNanos,
+            boolean hasQuota) {}
 
     record InDoubt(EmailId id, String kind) {}
 

@@ -167,7 +167,7 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
         try {
             var complete = rendered;
             for (var client : attachmentClients) {
-                complete = complete.with(client.of(email));
+                complete = complete.attach(client.of(email));
             }
             send(email, complete);
         } catch (AttachmentClient.UnavailableException e) {

@@ -2,17 +2,16 @@ package com.winemall.notification.sending;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Mailbox;
 import com.winemall.notification.content.EmailKind;
 import com.winemall.notification.email.EmailId;
 import com.winemall.notification.email.EmailPriority;
-import com.winemall.notification.email.EmailRepository;
 import com.winemall.notification.email.EmailSettings;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.secret.Sha256;
 import com.winemall.starter.security.FixedWindowCounter;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -48,26 +47,26 @@ final class EmailQuotaLimiter {
         this.counted = new FixedWindowCounter(jdbc, clock, table, Duration.ofDays(1));
     }
 
-    /// Counts the emails to unconfirmed addresses and those beyond a customer's share, and
-    /// withdraws those that exceed their quota. Retries, and emails that are resent, do not count.
+    /// Counts the emails to unconfirmed addresses and those beyond a customer's share, and cancels
+    /// those that exceed their quota. Retries, and emails that are resent, do not count.
     ///
     /// @param claimed the emails that this instance has just claimed
     /// @return the emails that may be sent
-    List<ClaimedEmail> withdrawExcess(List<ClaimedEmail> claimed) {
+    List<ClaimedEmail> cancelExcess(List<ClaimedEmail> claimed) {
         var limited = limitedOf(claimed);
         Map<String, Integer> emails = new HashMap<>();
         limited.forEach(email -> emails.merge(email.holder(), 1, Integer::sum));
         var totals = new HashMap<>(counted.add(emails));
         Set<EmailId> excess = new HashSet<>();
         for (var email : limited) {
-            int max = email.isUnconfirmed() ? UNCONFIRMED_MAX : settings.beyondShareMax();
+            int max = email.unconfirmed() ? UNCONFIRMED_MAX : settings.beyondShareMax();
             int earlierEmails = totals.merge(email.holder(), -1, Integer::sum);
             if (earlierEmails >= max) {
                 excess.add(email.id());
             }
         }
         if (!excess.isEmpty()) {
-            withdraw(excess);
+            cancel(excess);
         }
         return claimed.stream().filter(email -> !excess.contains(email.id())).toList();
     }
@@ -93,22 +92,12 @@ final class EmailQuotaLimiter {
                                 .formatted(HAS_QUOTA))
                 .param("ids", texts(claimed, ClaimedEmail::id))
                 .param("alwaysSent", texts(EmailKind.ALWAYS_SENT, kind -> kind))
-                .query((row, number) ->
-                        new LimitedEmail(
-                                EmailRepository.id(row, number),
-                                row.getBoolean("unconfirmed"),
-                                FixedWindowCounter.keyOf(Sha256.of(holderOf(row)))))
+                .query(RecordMapper.of(LimitedEmail.class))
                 .list();
     }
 
-    private static String holderOf(ResultSet row) throws SQLException {
-        return row.getBoolean("unconfirmed")
-                ? (row.getBoolean("guest") ? "guest " : "") + Mailbox.of(row.getString("email"))
-                : row.getString("customer_id");
-    }
-
     /// Waiting for a locked email could deadlock, so that one is left for its next attempt.
-    private void withdraw(Set<EmailId> emails) {
+    private void cancel(Set<EmailId> emails) {
         jdbc.sql(
                         """
                         update email m
@@ -127,6 +116,16 @@ final class EmailQuotaLimiter {
                 .update();
     }
 
-    /// @param holder the key of the mailbox or the customer that the email counts against
-    private record LimitedEmail(EmailId id, boolean isUnconfirmed, String holder) {}
+    private record LimitedEmail(
+            EmailId id, CustomerId customerId, String email, boolean unconfirmed, boolean guest) {
+
+        /// Returns the key of the mailbox or the customer that the email counts against.
+        String holder() {
+            var holder =
+                    unconfirmed
+                            ? (guest ? "guest " : "") + Mailbox.of(email)
+                            : customerId.toString();
+            return FixedWindowCounter.keyOf(Sha256.of(holder));
+        }
+    }
 }

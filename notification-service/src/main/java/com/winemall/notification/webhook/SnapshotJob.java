@@ -4,6 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.notification.lookup.LookupClient;
 import com.winemall.starter.IdGenerator;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.LeasedJob;
 import com.winemall.starter.web.ProblemException;
 import java.time.Clock;
@@ -95,16 +96,12 @@ class SnapshotJob extends LeasedJob<SnapshotJob.Snapshot> {
                             where due_at <= :now and topic in (select topic from due where subscribed)
                             limit :max
                             for update skip locked))
-                        returning topic, states
+                        returning topic, states, due_at as leased_until
                         """)
                 .param("now", utc(now))
                 .param("until", utc(until))
                 .param("max", max)
-                .query((row, _) ->
-                        new Snapshot(
-                                WebhookTopic.valueOf(row.getString("topic")),
-                                row.getString("states"),
-                                until))
+                .query(RecordMapper.of(Snapshot.class))
                 .list();
     }
 

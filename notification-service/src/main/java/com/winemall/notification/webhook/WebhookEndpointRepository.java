@@ -9,12 +9,9 @@ import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.SecretCipher;
 import java.net.URI;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -22,6 +19,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -146,7 +144,7 @@ class WebhookEndpointRepository {
                     jdbc.sql(
                                     "select %1$s from webhook_endpoint where %1$s is not null"
                                             .formatted(column))
-                            .query((row, _) -> row.getString(1))
+                            .query(RecordMapper.column(String.class))
                             .list();
             for (var sealed : stored) {
                 var resealed = secrets.withFirstKey(sealed);
@@ -183,7 +181,8 @@ class WebhookEndpointRepository {
 
     /// Leases endpoints that have due deliveries and do not pause.
     List<LeasedEndpoint> lease(Instant now, Instant until, int max) {
-        return jdbc.sql(
+        return jdbc
+                .sql(
                         """
                         update webhook_endpoint
                         set leased_until = :until
@@ -204,18 +203,17 @@ class WebhookEndpointRepository {
                 .param("now", utc(now))
                 .param("until", utc(until))
                 .param("max", max)
-                .query((row, _) ->
+                .query(RecordMapper.of(LeasedRow.class))
+                .list()
+                .stream()
+                .map(it ->
                         new LeasedEndpoint(
-                                row.getObject("id", UUID.class),
-                                URI.create(row.getString("url")),
-                                secretsOf(row),
-                                row.getInt("failures"),
-                                until))
-                .list();
+                                it.id, URI.create(it.url), secretsOf(it), it.failures, until))
+                .toList();
     }
 
-    private List<Secret> secretsOf(ResultSet row) throws SQLException {
-        return Stream.of(row.getString("secret"), row.getString("previous"))
+    private List<Secret> secretsOf(LeasedRow row) {
+        return Stream.of(row.secret, row.previous)
                 .filter(Objects::nonNull)
                 .flatMap(it -> secrets.open(it).stream())
                 .toList();
@@ -263,14 +261,15 @@ class WebhookEndpointRepository {
                 .param("now", utc(now))
                 .param("failedLongAgo", utc(now.minus(REPORTED_AFTER)))
                 .param("reportedLongAgo", utc(now.minus(BETWEEN_REPORTS)))
-                .query((row, _) ->
+                .query(RecordMapper.of(FailingRow.class))
+                .optional()
+                .map(it ->
                         new WebhookFailing(
                                 endpoint.id(),
-                                row.getString("name"),
+                                it.name,
                                 endpoint.url().getHost(),
-                                !row.getBoolean("active"),
-                                row.getObject("failing_since", OffsetDateTime.class).toInstant()))
-                .optional();
+                                !it.active,
+                                it.failingSince));
     }
 
     void release(LeasedEndpoint endpoint) {
@@ -283,4 +282,9 @@ class WebhookEndpointRepository {
 
     /// @param secrets the signing secrets; empty if none can be decrypted
     record LeasedEndpoint(UUID id, URI url, List<Secret> secrets, int failures, Instant until) {}
+
+    private record LeasedRow(
+            UUID id, String url, int failures, String secret, @Nullable String previous) {}
+
+    private record FailingRow(String name, boolean active, Instant failingSince) {}
 }

@@ -31,7 +31,7 @@ class OrderProgressListenerTest {
         assertThat(email.schedule().dueAt()).isEqualTo(NOW.plusSeconds(30));
         assertThat(email.schedule().expiresAt()).isAfter(email.schedule().dueAt());
         assertThat(email.cause()).isEqualTo(OrderEmailCauses.pickupCauseOf(paid));
-        assertThat(OrderProgressListener.causesOfObsoleteReminders(paid))
+        assertThat(QueuedOrderEmailUpdater.causesOfObsoleteReminders(paid))
                 .doesNotContain(email.cause());
     }
 
@@ -41,7 +41,7 @@ class OrderProgressListenerTest {
     }
 
     private static Email emailOf(OrderEvent.OrderPaid paid) {
-        return OrderProgressListener.newOrder(
+        return StaffOrderEmailScheduler.newOrder(
                 new EmailId(new UUID(0, 3)), paid, "cellar@winemall.test");
     }
 

@@ -461,7 +461,7 @@ class EmailRepositoryIT {
         var anotherCustomer = restock("wine/restock/3", database.customer("ko"));
         database.write(List.of(unwanted, anotherWine, anotherCustomer));
 
-        assertThat(database.unsent.withdraw(customer, EmailKind.RESTOCK, "wine/restock/"))
+        assertThat(database.unsent.cancel(customer, EmailKind.RESTOCK, "wine/restock/"))
                 .isEqualTo(1);
 
         assertThat(database.summary(unwanted).status()).isEqualTo(EmailStatus.WITHDRAWN);

@@ -19,7 +19,7 @@ public abstract class BatchListener<M extends Message> implements PollListener<M
     protected abstract void handle(List<M> messages);
 
     /// Returns the messages that have this type.
-    protected static <T> List<T> only(Class<T> type, List<? super T> messages) {
+    public static <T> List<T> only(Class<T> type, List<? super T> messages) {
         return messages.stream().filter(type::isInstance).map(type::cast).toList();
     }
 

@@ -31,14 +31,14 @@ final class ObservedMessage extends MimeMessage {
             throws IOException, MessagingException {
         super.writeTo(out, ignoredHeaders);
         if (!state.compareAndSet(State.INCOMPLETE, State.COMPLETE)) {
-            throw new IOException("the email was withdrawn while it was written");
+            throw new IOException("the email was cancelled while it was written");
         }
     }
 
     /// Makes sure that the final dot is never sent, if that is still possible.
     ///
     /// @return false if the dot may have been sent already
-    boolean withdraw() {
+    boolean cancel() {
         return state.compareAndExchange(State.INCOMPLETE, State.WITHDRAWN) != State.COMPLETE;
     }
 }

@@ -197,9 +197,7 @@ class SmtpEmailGateway implements EmailGateway {
     }
 
     private static SendResult noReply(ObservedMessage message, String reason) {
-        return message.withdraw()
-                ? new SendResult.Postponed(reason)
-                : new SendResult.InDoubt(reason);
+        return message.cancel() ? new SendResult.Postponed(reason) : new SendResult.InDoubt(reason);
     }
 
     private static String describe(Exception failure) {

@@ -108,7 +108,7 @@ class SesEmailGatewayTest {
         var picture = new Attachment("code.png", "image/png", bytes, "code@winemall");
         var invoice = new Attachment("7.pdf", "application/pdf", bytes, null);
 
-        gateway(server.uri(), "10s").send(EMAIL.with(List.of(picture, invoice)));
+        gateway(server.uri(), "10s").send(EMAIL.attach(List.of(picture, invoice)));
 
         assertThat(server.requestsTo(ADDRESS).getFirst().attachments())
                 .isEqualTo(

@@ -102,7 +102,7 @@ class SmtpEmailGatewayTest {
         var invoice = new Attachment("7.pdf", "application/pdf", bytes, null);
 
         gateway(loggingIn("localhost", null, SmtpServer.PASSWORD, BUNDLE), LONG_TIMEOUT)
-                .send(EMAIL.with(List.of(invoice, picture)));
+                .send(EMAIL.attach(List.of(invoice, picture)));
 
         var mixed = (Multipart) server.received().getFirst().getContent();
         var related = (Multipart) mixed.getBodyPart(0).getContent();
@@ -134,7 +134,7 @@ class SmtpEmailGatewayTest {
                         null);
 
         gateway(loggingIn("localhost", null, SmtpServer.PASSWORD, BUNDLE), LONG_TIMEOUT)
-                .send(EMAIL.with(List.of(terms)));
+                .send(EMAIL.attach(List.of(terms)));
 
         var attached = ((Multipart) server.received().getFirst().getContent()).getBodyPart(1);
         assertThat(attached.getDisposition()).isEqualTo("attachment");
