@@ -5,7 +5,7 @@ import com.winemall.audit.Invariant;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// What the audit checks about announcements.
+/// The audit checks of announcements.
 @Configuration(proxyBeanMethods = false)
 class AnnouncementAudit {
 

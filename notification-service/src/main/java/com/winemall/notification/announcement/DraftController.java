@@ -1,7 +1,6 @@
 package com.winemall.notification.announcement;
 
 import com.winemall.notification.NotificationProblem;
-import com.winemall.settings.ShopUrl;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -46,21 +45,18 @@ class DraftController {
     private final IdempotencyService idempotency;
     private final TransactionOperations transaction;
     private final IdGenerator ids;
-    private final ShopUrl url;
 
     DraftController(
             AnnouncementRepository announcements,
             AnnouncementContentFactory contents,
             IdempotencyService idempotency,
             TransactionOperations transaction,
-            IdGenerator ids,
-            ShopUrl url) {
+            IdGenerator ids) {
         this.announcements = announcements;
         this.contents = contents;
         this.idempotency = idempotency;
         this.transaction = transaction;
         this.ids = ids;
-        this.url = url;
     }
 
     @Operation(summary = "List announcements", description = "Returns announcements, newest first.")

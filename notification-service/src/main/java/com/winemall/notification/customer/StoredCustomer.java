@@ -2,7 +2,6 @@ package com.winemall.notification.customer;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.AccountState;
-import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
@@ -10,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What this service stores about a customer.
+/// A customer in this service's read model.
 ///
 /// @param email the email address; null after account deletion, as are the name and locale
 record StoredCustomer(
@@ -53,24 +52,6 @@ record StoredCustomer(
 
     boolean isDeleted() {
         return email == null;
-    }
-
-    /// Returns the customer's consent to marketing, or null if they do not consent.
-    @Nullable MarketingDecision consent() {
-        var decision = accountState.marketing();
-        return decision != null && decision.agreed() ? decision : null;
-    }
-
-    boolean hasOptedOut() {
-        return accountState.marketing() != null && consent() == null;
-    }
-
-    boolean isMinor() {
-        return Boolean.TRUE.equals(accountState.minor());
-    }
-
-    boolean isGuest() {
-        return Boolean.TRUE.equals(accountState.guest());
     }
 
     private static StoredCustomer tombstone(CustomerId id, long version) {

@@ -6,7 +6,7 @@ import com.winemall.audit.Invariant;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// What the audit checks in the tables of this service.
+/// The audit checks and facts of the email tables.
 @Configuration(proxyBeanMethods = false)
 class EmailAudit {
 

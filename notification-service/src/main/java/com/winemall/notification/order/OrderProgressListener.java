@@ -11,7 +11,6 @@ import com.winemall.notification.email.EmailListener;
 import com.winemall.notification.email.EmailLockRepository;
 import com.winemall.notification.email.EmailRepository;
 import com.winemall.notification.email.EmailRetention;
-import com.winemall.notification.email.OrderRecipientRepository;
 import com.winemall.notification.webhook.OrderWebhookPublisher;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.Received;
@@ -31,7 +30,6 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
     private final OrderWebhookPublisher webhooks;
     private final EmailRepository emails;
     private final EmailLockRepository locks;
-    private final OrderRecipientRepository orderRecipients;
     private final CustomerOrderEmailScheduler customerEmails;
     private final StaffOrderEmailScheduler staffEmails;
     private final QueuedOrderEmailUpdater queued;
@@ -41,7 +39,6 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
             EmailRepository emails,
             EmailRetention retention,
             EmailLockRepository locks,
-            OrderRecipientRepository orderRecipients,
             CustomerOrderEmailScheduler customerEmails,
             StaffOrderEmailScheduler staffEmails,
             QueuedOrderEmailUpdater queued) {
@@ -49,7 +46,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
         this.webhooks = webhooks;
         this.emails = emails;
         this.locks = locks;
-        this.orderRecipients = orderRecipients;
+
         this.customerEmails = customerEmails;
         this.staffEmails = staffEmails;
         this.queued = queued;

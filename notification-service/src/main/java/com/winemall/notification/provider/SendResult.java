@@ -1,6 +1,6 @@
 package com.winemall.notification.provider;
 
-/// What the email provider did with an email.
+/// The result of a request to the email provider.
 public sealed interface SendResult {
 
     /// @param messageId the provider's id

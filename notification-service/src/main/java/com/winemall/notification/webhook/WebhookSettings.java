@@ -4,7 +4,7 @@ import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// What the operator allows webhooks to do.
+/// The operator's settings for webhooks.
 ///
 /// @param privateNetworks the private CIDR ranges, such as `10.1.0.0/16`, that are exempt from SSRF
 ///   protection

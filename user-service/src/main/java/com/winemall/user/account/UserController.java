@@ -11,7 +11,6 @@ import com.winemall.user.domain.AccountDeletedException;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserNotFoundException;
 import com.winemall.user.domain.UserRepository;
-import com.winemall.user.email.MailboxQuota;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
@@ -32,17 +31,12 @@ class UserController {
     private final UserRepository users;
     private final UpdateProfileHandler updateProfile;
     private final PasswordVerifier verifier;
-    private final MailboxQuota mailboxQuota;
 
     UserController(
-            UserRepository users,
-            UpdateProfileHandler updateProfile,
-            PasswordVerifier verifier,
-            MailboxQuota mailboxQuota) {
+            UserRepository users, UpdateProfileHandler updateProfile, PasswordVerifier verifier) {
         this.users = users;
         this.updateProfile = updateProfile;
         this.verifier = verifier;
-        this.mailboxQuota = mailboxQuota;
     }
 
     @Operation(

@@ -1,4 +1,4 @@
-/// What users do with their own account: sign-up, profile and sessions.
+/// Sign-up, and a user's own profile and sessions.
 @ApplicationModule(
         allowedDependencies = {
             "authentication",

@@ -13,8 +13,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// What the audit of the whole shop compares with the other services to find lost events, and this
-/// service's part in the repairs.
+/// The facts about users with which the consistency audit finds lost events, and their repairs.
 @Configuration(proxyBeanMethods = false)
 class UserAudit {
 

@@ -25,7 +25,6 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,7 +42,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// What the merchant stores about one customer, and what staff do on the customer's behalf.
+/// The merchant's record of one customer, and the actions of staff on the customer's behalf.
 @RestController
 @RequestMapping("/api/users")
 @Transactional
@@ -54,21 +53,18 @@ class CustomerRecordController {
     private final MarketingConsentService consents;
     private final ClaimAccountHandler claimAccount;
     private final DeleteAccountHandler deleteAccount;
-    private final Clock clock;
 
     CustomerRecordController(
             UserRepository users,
             CustomerGroupService groups,
             MarketingConsentService consents,
             ClaimAccountHandler claimAccount,
-            DeleteAccountHandler deleteAccount,
-            Clock clock) {
+            DeleteAccountHandler deleteAccount) {
         this.users = users;
         this.groups = groups;
         this.consents = consents;
         this.claimAccount = claimAccount;
         this.deleteAccount = deleteAccount;
-        this.clock = clock;
     }
 
     /// A user's right of access includes what the merchant has recorded about them.

@@ -1,4 +1,4 @@
-/// What staff see of the customers, and store about them.
+/// The customer directory for staff: search, notes and blocks.
 @ApplicationModule(
         allowedDependencies = {"consent", "deletion", "domain", "email", "group", "session"})
 @NullMarked

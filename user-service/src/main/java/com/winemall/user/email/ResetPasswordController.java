@@ -38,7 +38,6 @@ class ResetPasswordController {
     private final ClaimAccountHandler claimAccount;
     private final PasswordHasher passwords;
     private final TransactionOperations transaction;
-    private final ReplaceAccountHandler replaceAccount;
     private final ResetPasswordHandler resetPassword;
 
     ResetPasswordController(
@@ -48,7 +47,6 @@ class ResetPasswordController {
             ClaimAccountHandler claimAccount,
             PasswordHasher passwords,
             TransactionOperations transaction,
-            ReplaceAccountHandler replaceAccount,
             ResetPasswordHandler resetPassword) {
         this.users = users;
         this.tokens = tokens;
@@ -56,7 +54,7 @@ class ResetPasswordController {
         this.claimAccount = claimAccount;
         this.passwords = passwords;
         this.transaction = transaction;
-        this.replaceAccount = replaceAccount;
+
         this.resetPassword = resetPassword;
     }
 

@@ -1,4 +1,4 @@
-/// Who a user is, as an agency says, and whether that person may buy wine.
+/// Identity verification by an agency, and the age check.
 @ApplicationModule(allowedDependencies = {"consent", "domain", "secret", "token"})
 @NullMarked
 package com.winemall.user.identity;

@@ -2,7 +2,7 @@ package com.winemall.user.passkey;
 
 import com.winemall.contracts.CustomerId;
 
-/// What is needed to verify the signatures of a passkey.
+/// A passkey's WebAuthn credential, with which its signatures are verified.
 ///
 /// @param id the credential ID chosen by the device, in base64url
 /// @param publicKey the public key, as WebAuthn's attested credential data

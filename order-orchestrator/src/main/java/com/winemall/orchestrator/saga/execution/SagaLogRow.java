@@ -49,12 +49,12 @@ record SagaLogRow(
         List<SagaLogRow> rows = new ArrayList<>(entries.size());
         var remaining = new ArrayDeque<>(entries);
         while (!remaining.isEmpty()) {
-            var next = remaining.removeFirst();
-            boolean isCause = !remaining.isEmpty() && causes(next, remaining.getFirst());
+            var first = remaining.removeFirst();
+            boolean isCause = !remaining.isEmpty() && causes(first, remaining.getFirst());
             rows.add(
                     of(
-                            next.orderId(),
-                            next.entry(),
+                            first.orderId(),
+                            first.entry(),
                             isCause ? remaining.removeFirst().entry() : null));
         }
         return rows;
