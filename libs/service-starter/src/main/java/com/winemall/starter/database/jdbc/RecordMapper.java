@@ -4,12 +4,15 @@ import com.winemall.starter.database.jdbc.RecordPart.Group;
 import com.winemall.starter.database.jdbc.RecordPart.Leaf;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.IncorrectResultSetColumnCountException;
 import org.springframework.jdbc.core.RowMapper;
 
@@ -120,7 +123,13 @@ public final class RecordMapper<R extends Record> implements RowMapper<R> {
     }
 
     List<SqlTable.Column<R>> columns() {
-        return root.leaves().map(Leaf::<R>toColumn).toList();
+        var components = of(type).root.leaves().toList();
+        List<SqlTable.Column<R>> columns = new ArrayList<>();
+        for (int i = 0; i < components.size(); i++) {
+            Function<R, @Nullable Object> part = components.get(i).getter()::apply;
+            root.parts().get(i).leaves().forEach(it -> columns.add(it.toColumn(part)));
+        }
+        return columns;
     }
 
     @Override

@@ -138,11 +138,12 @@ sealed interface RecordPart {
                     component.getAnnotatedType().isAnnotationPresent(Nullable.class));
         }
 
-        <T extends Record> SqlTable.Column<T> toColumn() {
+        <T extends Record> SqlTable.Column<T> toColumn(Function<T, @Nullable Object> part) {
             var writer = isJson ? type.jsonWriter() : type.writer();
             return new SqlTable.Column<>(
                     column,
                     writer.sqlType(),
+                    part,
                     getter::apply,
                     it -> it.equals(whenNull) ? null : writer.text().apply(it));
         }

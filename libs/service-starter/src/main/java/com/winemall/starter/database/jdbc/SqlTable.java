@@ -100,7 +100,7 @@ public final class SqlTable<T> implements RowMapper<T> {
     ///   type
     public static <T> Column<T> column(
             String name, String type, Function<T, @Nullable Object> value) {
-        return new Column<>(name, type, value, Object::toString);
+        return new Column<>(name, type, value, value, Object::toString);
     }
 
     /// Adds a column that is computed for writing, or replaces what is written to one.
@@ -121,8 +121,18 @@ public final class SqlTable<T> implements RowMapper<T> {
 
     /// Returns whether [#update] stores all differences between the rows, in spite of [#only].
     public boolean covers(T before, T after) {
-        return omitted.stream()
-                .allMatch(it -> Objects.equals(it.value.apply(before), it.value.apply(after)));
+        Function<T, @Nullable Object> equalPart = null;
+        for (var column : omitted) {
+            if (column.part.equals(equalPart)) {
+                continue;
+            }
+            if (Objects.equals(column.part.apply(before), column.part.apply(after))) {
+                equalPart = column.part;
+            } else if (!Objects.equals(column.value.apply(before), column.value.apply(after))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private Column<T> columnNamed(String name) {
@@ -195,10 +205,13 @@ public final class SqlTable<T> implements RowMapper<T> {
         return parts.collect(Collectors.joining(", "));
     }
 
+    /// @param part gets the row's component that contains the value. Neighbouring columns share it,
+    ///   so that [#covers] compares an unchanged nested record only once
     /// @param text converts a value to the text that PostgreSQL casts to the type
     public record Column<T>(
             String name,
             String type,
+            Function<T, @Nullable Object> part,
             Function<T, @Nullable Object> value,
             Function<Object, @Nullable String> text) {
 

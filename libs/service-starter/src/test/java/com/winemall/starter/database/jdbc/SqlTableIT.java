@@ -116,6 +116,7 @@ class SqlTableIT {
         assertThat(all()).containsExactly(moved);
         assertThat(stay.covers(empty(1), moved)).isTrue();
         assertThat(stay.covers(empty(1), FULL)).isFalse();
+        assertThat(TABLE.only("cellar", "shelf", "since").covers(empty(1), moved)).isFalse();
     }
 
     @Test
