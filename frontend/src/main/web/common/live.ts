@@ -10,6 +10,7 @@ type Change = {
   status: string;
   position?: number;
   at: string;
+  saleId?: string;
   order?: Order;
   checkout?: OrderCheckout;
 };
@@ -66,6 +67,9 @@ export const pushedOrders = new Map<string, Order | undefined>();
 export const pushedCheckouts = new Map<string, OrderCheckout>();
 
 export const isConnected = () => socket?.readyState === WebSocket.OPEN;
+
+/** Whether an attempt to reconnect has failed too, as it does behind some proxies. */
+export const cannotConnect = () => retries > 1;
 
 /**
  * Opens the WebSocket and calls the listener for each change, or at intervals while there is no

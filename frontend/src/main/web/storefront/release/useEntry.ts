@@ -2,7 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { Api, Entry, Sale } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { now } from "../../common/clock";
-import { isConnected, useChanges } from "../../common/live";
+import { cannotConnect, isConnected, useChanges } from "../../common/live";
 import { enterOnce } from "../../common/postOnce";
 import { call, isLoggedIn, isRejection, RejectedError } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
@@ -100,6 +100,13 @@ export function useEntry(
   }, [entry]);
 
   useChanges((change) => {
+    // The customer may have entered in another browser. A new connection gets their open orders, so
+    // only a winner's page requests the entry, or a page that gets no connection.
+    const mayHaveWon = change
+      ? change.saleId === sale.id
+      : cannotConnect() && isLoggedIn() && sale.status !== "SCHEDULED";
+    if (mayHaveWon && entered === undefined && !isBusy) setReturning(true);
+
     if (change ? change.id === sale.id : lastPosition(entry) > 0) {
       if (change?.status === "WAITLISTED" && change.position) {
         setEntered({ outcome: "WAITLISTED", position: change.position });

@@ -29,6 +29,7 @@ public record CustomerUpdate(CustomerId customerId, long version, Frame frame) {
                                 ? null
                                 : order.progress().position().longValue(),
                         order.progress().updatedAt(),
+                        order.terms().saleId(),
                         OrderView.of(order),
                         checkout));
     }

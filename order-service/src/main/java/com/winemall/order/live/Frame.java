@@ -1,6 +1,7 @@
 package com.winemall.order.live;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.fulfilment.checkout.OrderCheckout;
 import com.winemall.order.orders.web.OrderView;
 import java.time.Instant;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param reason why an order ended
 /// @param position the 1-based position in the backorder queue or waitlist
 /// @param at the time of the change
+/// @param saleId the sale of an order, so that the page of that sale need not ask for an entry
 /// @param order the whole order after a change, so that the client need not fetch it
 /// @param checkout the checkout of an order that awaits payment, for the same reason
 public record Frame(
@@ -22,6 +24,7 @@ public record Frame(
         @Nullable String reason,
         @Nullable Long position,
         Instant at,
+        @Nullable SaleId saleId,
         @Nullable OrderView order,
         @Nullable OrderCheckout checkout) {
 
@@ -32,7 +35,7 @@ public record Frame(
             @Nullable String reason,
             @Nullable Long position,
             Instant at) {
-        this(type, id, status, reason, position, at, null, null);
+        this(type, id, status, reason, position, at, null, null, null);
     }
 
     static Frame ofStatus(Kind type, UUID id, String status, Instant at) {

@@ -147,7 +147,10 @@ final class OrderReader extends Worker {
                         order.status().name(),
                         reason == null ? null : reason.name(),
                         order.position(),
-                        order.updatedAt()));
+                        order.updatedAt(),
+                        order.saleId(),
+                        null,
+                        null));
     }
 
     private sealed interface Request {}

@@ -3,6 +3,7 @@ package com.winemall.order.orders;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.StoreId;
 import com.winemall.order.orders.core.order.Order;
@@ -102,6 +103,7 @@ public interface OrderRepository {
             OrderStatus status,
             @Nullable CancelReason reason,
             @Nullable Long position,
+            @Nullable SaleId saleId,
             long version,
             Instant updatedAt) {}
 }

@@ -61,6 +61,19 @@ class SeveralWinesPagesIT extends ShoppingTest {
     }
 
     @Test
+    void a_win_in_another_browser_can_be_paid() {
+        var release = planOffer(Duration.ZERO, Map.of());
+        awaitAllWines(release);
+        var entry = Map.of("items", List.of(units(1, 2), units(2, 1)));
+        customer.orderOf(customer.login().post(release.path() + "/entries", entry))
+                .awaitStatus("NOTPAYED");
+
+        open(release);
+
+        assertThat(button("Pay 700,000 won")).isVisible();
+    }
+
+    @Test
     void one_click_orders_what_is_left_and_joins_waitlists_for_the_rest() {
         var release = planOffer(Duration.ZERO, Map.of(), 60, 1, 1);
         awaitAllWines(release);

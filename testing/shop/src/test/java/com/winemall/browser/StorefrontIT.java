@@ -479,6 +479,19 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
+    void a_win_in_another_browser_can_be_paid() {
+        var customer = logIn();
+        var release = merchant.openSale(addWine(1), 1, Map.of("hasWaitlist", true));
+        customer.orderOf(customer.enter(release)).awaitStatus("NOTPAYED");
+        merchant.awaitStatus(release, "SOLD_OUT");
+
+        open(release);
+
+        assertThat(heading(ADMITTED)).isVisible();
+        assertThat(button("Pay 250,000 won")).isVisible();
+    }
+
+    @Test
     void a_page_that_cannot_connect_polls_obeys_retry_after_and_enters_with_a_request() {
         var customer = logIn();
         var release = openRelease(Map.of());

@@ -293,7 +293,7 @@ class JdbcOrderRepository implements OrderRepository {
                         order by id
                         """
                                 .formatted(
-                                        "id, customer_id, status, reason, position::bigint, version, updated_at"))
+                                        "id, customer_id, status, reason, position::bigint, sale_id, version, updated_at"))
                 .param("customers", texts(customers, CustomerId::value))
                 .param("since", utc(since))
                 .param("each", max)
