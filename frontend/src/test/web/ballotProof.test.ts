@@ -389,10 +389,18 @@ test("the page is green only for the reader's own lot, if that takes part", asyn
     return page.querySelector("[role=status] .warning")!.textContent;
   };
 
-  expect(await warningOf("")).toContain("Your entry was not checked");
   expect(await warningOf(ofExcluded.receipts[0])).toContain("we excluded it from the draw");
   user.set({ id: "another" } as Parameters<typeof user.set>[0]);
   expect(await warningOf(ballot.receipts[0])).toContain("it belongs to another account");
+});
+
+test("a check without a receipt says first that it passed, and then what it left out", async () => {
+  const page = await check(publish({ round: {} }), "");
+
+  const box = page.querySelector("[role=status] .notice");
+  expect([...box.classList]).toEqual(["notice", "stack"]);
+  expect(box.firstChild.textContent).toBe("The check passed.");
+  expect(box.lastChild.textContent).toContain("Your entry was not checked");
 });
 
 test("page and script show what was written off before the list closed", async () => {

@@ -7,6 +7,7 @@ import { useSecondsLeft } from "../../common/Countdown";
 import { Failure } from "../../common/Failure";
 import { dayAndTime, ordinal } from "../../common/format";
 import { useChanges } from "../../common/live";
+import { hasEnded } from "../../common/orderFacts";
 import { logInFirst } from "../../common/user";
 import { freshKey } from "../../common/idempotencyKey";
 import { retryWhileUnavailable } from "../../common/postOnce";
@@ -15,6 +16,7 @@ import { useAction } from "../../common/useAction";
 import { isCached, useLoaded } from "../../common/useLoaded";
 import { storeReceipt } from "../storedReceipt";
 import { LeaveButton } from "../LeaveButton";
+import { useOrder } from "../order/useOrder";
 import { BallotProof } from "../release/BallotProof";
 import { LotReceipt } from "../release/InLottery";
 import { BallotRules } from "./BallotRules";
@@ -132,10 +134,11 @@ function Lot({ item, entry }: { item: OfferItem; entry: Entry | undefined }) {
       )}
       {place && (
         <p class="row">
-          <span class={`badge ${won ? "success" : "ended"}`}>
-            {text.place({ place: ordinal(place) })} ·{" "}
-            {won ? text.won(units(won)) : lost ? text.noBottle : text.notWon}
-          </span>
+          {won && orderId ? (
+            <Win key={orderId} {...{ item, orderId, place }} {...units(won)} />
+          ) : (
+            <Result place={place} words={lost ? text.noBottle : text.notWon} />
+          )}
           {orderId && <a href={`/orders/${orderId}`}>{releaseTexts.request.order}</a>}
         </p>
       )}
@@ -143,3 +146,21 @@ function Lot({ item, entry }: { item: OfferItem; entry: Entry | undefined }) {
     </>
   );
 }
+
+type WinProps = { item: OfferItem; orderId: string; place: number; units: string };
+
+/** The draw's result never changes, so only the order tells whether a win still stands. */
+function Win({ item, orderId, place, units }: WinProps) {
+  const order = useOrder(orderId, false).data;
+  if (!order) return null;
+  if (order.status === "TIMEOUT") return <Result place={place} words={text.winExpired} />;
+  if (hasEnded(order) || !order.lines.some((it) => it.productId === item.productId))
+    return <Result place={place} words={text.winCancelled} />;
+  return <Result place={place} words={text.won({ units })} isWin />;
+}
+
+const Result = ({ place, words, isWin }: { place: number; words: string; isWin?: boolean }) => (
+  <span class={`badge ${isWin ? "success" : "ended"}`}>
+    {text.place({ place: ordinal(place) })} · {words}
+  </span>
+);

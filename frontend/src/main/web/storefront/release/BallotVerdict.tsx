@@ -16,12 +16,13 @@ export function BallotVerdict({ of: verdict, wines }: Props<Verdict>) {
   const reader = user.get()?.id;
   const isOfOther = !!own && !!reader && own.customer !== reader;
   const isIn = own?.state === "ENTERED";
-  const aboutLot = !own ? text.noReceipt : isIn ? text.entered : text.excluded;
+  const headline = !own ? text.passed : isIn ? text.entered : text.excluded;
+  const tone = !own ? "" : isIn && !isOfOther ? "success" : "warning";
   return (
     <div class="stack">
-      <div class={`notice stack ${isIn && !isOfOther ? "success" : "warning"}`}>
+      <div class={`notice stack ${tone}`}>
         <p>
-          <strong>{isOfOther ? releaseTexts.receipt.otherAccount : aboutLot}</strong>
+          <strong>{isOfOther ? releaseTexts.receipt.otherAccount : headline}</strong>
         </p>
         {!isOfOther && <OwnLot of={verdict} wines={wines} />}
         <p>{text.listRight({ lots, excluded })}</p>
@@ -30,6 +31,7 @@ export function BallotVerdict({ of: verdict, wines }: Props<Verdict>) {
             {text.drawRight} {doubt ? text.doubt[doubt] : text.notSteered({ excluded })}
           </p>
         )}
+        {!own && <p>{text.noReceipt}</p>}
       </div>
       {excluded > 0 && <p class="notice warning">{text.exclusions({ excluded })}</p>}
       {items.map(

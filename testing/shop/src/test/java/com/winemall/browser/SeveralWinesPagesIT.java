@@ -237,6 +237,33 @@ class SeveralWinesPagesIT extends ShoppingTest {
                 .isVisible();
     }
 
+    @Test
+    void a_win_that_was_not_paid_in_time_no_longer_looks_like_one() {
+        var ballot = openBallot(Map.of(), 3);
+        customer.login()
+                .post(ballot.path() + "/entries", Map.of("items", List.of(units(0, 3))))
+                .expect(202);
+        closeList(ballot);
+        shop.advanceClockTo(ballot.startsAt().plusSeconds(310));
+        var entry =
+                eventually().until(() -> customer.entryIn(ballot), it -> it.body().has("orderId"));
+        var order = customer.orderOf(entry).awaitStatus("NOTPAYED");
+        shop.advanceClockTo(order.paymentDueAt().plusSeconds(1));
+        order.awaitStatus("TIMEOUT");
+        refreshAccessToken(customer.login());
+
+        open(ballot);
+
+        assertThat(wine(0).locator(".badge.ended"))
+                .hasText("1st in the draw · drawn, but not paid in time");
+
+        page.context().clearCookies();
+        open(ballot);
+        button("Check").click();
+        assertThat(page.locator("[role=status] .notice:not(.warning) strong").first())
+                .hasText("The check passed.");
+    }
+
     /// To the browser, a withdrawal through the API looks like a lot that the shop has deleted.
     @Test
     void a_lot_that_has_vanished_is_a_loud_failure() {
