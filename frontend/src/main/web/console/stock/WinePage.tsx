@@ -11,6 +11,7 @@ import { useLoaded } from "../../common/useLoaded";
 import { messages } from "../../messages";
 import type { Stock } from "../api";
 import { PosSale } from "../pos/PosSale";
+import { CustomerName } from "../customer/CustomerName";
 import { DeleteButton } from "../DeleteButton";
 import { Fact } from "../Fact";
 import { OrderLink } from "../order/OrdersPage";
@@ -264,12 +265,30 @@ function causeOf({ kind, reference, reason }: Api["MovementView"]) {
   return kind === "RECEIVED" ? reference : reason;
 }
 
-/** Free, held and allotted bottles in one bar. */
+/** The order that new bottles wait for. */
+function FirstBackorder({ id, stock }: { id: string; stock: Stock }) {
+  const order = useLoaded(apiPath("/api/orders/{id}", { id })).data;
+  const needed = stock.firstBackorderQuantity!;
+  return (
+    <p class="notice">
+      {text.firstBackorder({ needed, kept: stock.keptForBackorders })} <OrderLink id={id} />
+      {order && (
+        <>
+          {" · "}
+          <CustomerName id={order.customerId} />
+        </>
+      )}
+    </p>
+  );
+}
+
+/** The bottles on hand in one bar, by what they are for. */
 function StockBar({ stock }: { stock: Stock }) {
   const parts: [label: string, value: number, colour: number][] = [
-    [text.free, stock.onHand - stock.held, 1],
+    [text.free, stock.onHand - stock.held - stock.keptForBackorders, 1],
     [text.held, stock.held - stock.allotted, 3],
     [text.allotted, stock.allotted, 2],
+    [text.keptForBackorders, stock.keptForBackorders, 4],
   ];
   return (
     <Section
@@ -291,6 +310,9 @@ function StockBar({ stock }: { stock: Stock }) {
         ))}
       </div>
       <p class="soft">{text.backorderCount({ orders: stock.waiting })}</p>
+      {stock.firstBackorderId && (
+        <FirstBackorder key={stock.firstBackorderId} id={stock.firstBackorderId} stock={stock} />
+      )}
       {stock.missing > 0 && (
         <p class="notice warning">
           <a href={paths.pos}>{text.pos.missing({ missing: stock.missing })}</a>

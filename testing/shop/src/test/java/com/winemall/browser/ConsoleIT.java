@@ -754,6 +754,33 @@ class ConsoleIT extends ConsoleTest {
     }
 
     @Test
+    void bottles_that_wait_for_a_large_backorder_are_not_shown_as_available() {
+        var wine = merchant.addWine(1);
+        shop.newShopper().buy(wine, 1);
+        var backorder =
+                newCustomer("Han Seo-yeon")
+                        .order(wine, 5, Map.of("whenOutOfStock", "BACKORDER"))
+                        .awaitStatus("BACKORDERED");
+        merchant.afterTest(backorder::cancel);
+        merchant.receive(wine, 2);
+
+        openAs("CELLAR", "/console/stock/" + wine.id());
+
+        assertThat(page.locator(".legend li"))
+                .hasText(
+                        new String[] {
+                            "available 0",
+                            "reserved for orders 0",
+                            "allotted to releases 0",
+                            "kept for backorders 2"
+                        });
+        assertThat(page.locator(".notice:has(a[href$='%s'])".formatted(backorder.id())))
+                .hasText(
+                        "The first backorder needs 5 units. 2 units wait for this order, and are not for sale: %s · Han Seo-yeon"
+                                .formatted(numberOf(backorder)));
+    }
+
+    @Test
     void the_cellar_receives_bottles_and_ships_parcels() {
         var wine = merchant.addWine(1);
         var order = buy(shop.newShopper(), wine, 1, DELIVERY);

@@ -38,6 +38,14 @@ class StockQueryRepository {
                                    when s.waiting > 0 then least(s.open_units, s.on_hand - s.held)
                                    else s.on_hand - holds.live - sales.allotted
                                end as available,
+                               case
+                                   when s.waiting > 0
+                                   then s.on_hand - holds.live - sales.allotted
+                                            - least(s.open_units, s.on_hand - s.held)
+                                   else 0
+                               end as kept_for_backorders,
+                               head.order_id as first_backorder_id,
+                               head.quantity as first_backorder_quantity,
                                s.waiting, s.missing, ledger.units as movements_total,
                                abs(s.on_hand - ledger.units)
                                    + abs(s.held - holds.live - holds.overdue - sales.remaining) as drift
@@ -65,6 +73,12 @@ class StockQueryRepository {
                                   select units
                                   from stock_earmark
                                   where product_id = s.product_id) kept) sales
+                        left join lateral (
+                            select order_id, quantity
+                            from stock_hold
+                            where product_id = s.product_id and state = 'BACKORDERED'
+                            order by backorder_seq
+                            limit 1) head on true
                         join stock_ledger_total ledger on ledger.product_id = s.product_id
                         where s.product_id = :id
                         """)
@@ -166,6 +180,10 @@ class StockQueryRepository {
     /// @param allotted the number of units that scheduled and open sales have left to sell
     /// @param available the number of units that can be ordered now
     /// @param waiting the number of backorders
+    /// @param keptForBackorders the number of units that are neither reserved nor for sale, because
+    ///   they wait until the first backorder can be filled
+    /// @param firstBackorderId the ID of the order that is first in the backorder queue
+    /// @param firstBackorderQuantity the number of units that the first backorder needs
     /// @param missing the number of units missing from paid orders because they were sold at the
     ///   point of sale
     /// @param movementsTotal the sum of the stock ledger, which must equal `onHand`
@@ -178,6 +196,9 @@ class StockQueryRepository {
             int allotted,
             int available,
             int waiting,
+            int keptForBackorders,
+            @Nullable OrderId firstBackorderId,
+            @Nullable Integer firstBackorderQuantity,
             int missing,
             long movementsTotal,
             long drift) {}
