@@ -9,6 +9,8 @@ export type Loaded<T> = {
   problem: Problem | undefined;
   /** The service did not respond. The request is retried. */
   isUnavailable: boolean;
+  /** `data` is still the response for an earlier path, such as the previous search. */
+  isStale: boolean;
   reload: () => Promise<void>;
 };
 
@@ -59,7 +61,8 @@ export function useLoaded<P extends PathFor<"GET">>(
   type T = ResponseOf<"GET", P>;
   const latestPollInterval = useRef(pollInterval);
   latestPollInterval.current = pollInterval;
-  const [loaded, setLoaded] = useState<Omit<Loaded<T>, "reload">>({
+  const [loaded, setLoaded] = useState<Omit<Loaded<T>, "reload" | "isStale"> & { of: unknown }>({
+    of: path,
     data: (cache.get(path ?? "") as T | undefined) ?? preloaded(path),
     problem: undefined,
     isUnavailable: false,
@@ -85,7 +88,7 @@ export function useLoaded<P extends PathFor<"GET">>(
     };
     const accept = (data: T) => {
       cache.set(path, (current = data));
-      if (isCurrent) setLoaded({ data, problem: undefined, isUnavailable: false });
+      if (isCurrent) setLoaded({ of: path, data, problem: undefined, isUnavailable: false });
       retry = RETRY.first;
       loadAfter(latestPollInterval.current(data));
     };
@@ -101,7 +104,7 @@ export function useLoaded<P extends PathFor<"GET">>(
         if (!(error instanceof RejectedError || error instanceof UnavailableError)) throw error;
         const problem = error instanceof RejectedError ? error.problem : undefined;
         if (problem && (FINAL.includes(problem.status) || !(current || problem.retryAfter))) {
-          if (isCurrent) setLoaded({ data: undefined, problem, isUnavailable: false });
+          if (isCurrent) setLoaded({ of: path, data: undefined, problem, isUnavailable: false });
         } else {
           if (isCurrent) setLoaded((before) => ({ ...before, isUnavailable: true }));
           loadAfter(retry, 1000 * (error.retryAfter ?? 0));
@@ -133,5 +136,6 @@ export function useLoaded<P extends PathFor<"GET">>(
     };
   }, [path]);
 
-  return { ...loaded, reload };
+  const { of, ...state } = loaded;
+  return { ...state, isStale: !!state.data && of !== path, reload };
 }

@@ -63,7 +63,7 @@ export function Rows<P extends ListPath>(props: Props<P, RowOf<P>>) {
   const fetched = useLoaded(props.loaded ? undefined : search, () => POLL_MILLIS) as Loaded<
     PageOf<T>
   >;
-  const { data, problem, isUnavailable, reload } = props.loaded ?? fetched;
+  const { data, problem, isUnavailable, isStale, reload } = props.loaded ?? fetched;
   const [displayed, setDisplayed] = useState<{ search: string; rows: T[] }>();
   const list = useRef<HTMLTableSectionElement>(null);
   const isOwnChange = useRef(false);
@@ -94,7 +94,8 @@ export function Rows<P extends ListPath>(props: Props<P, RowOf<P>>) {
     });
   }, [data]);
 
-  const rows = displayed?.rows ?? [];
+  // A rejected search has no results, and must not keep those of the previous one.
+  const rows = (problem && displayed?.search !== search ? undefined : displayed?.rows) ?? [];
   const displayedIds = new Set(rows.map(idOf));
   const listed = new Set(data?.content.map(idOf));
   const fresh = page === 0 ? [...listed].filter((id) => !displayedIds.has(id)).length : 0;
@@ -113,9 +114,10 @@ export function Rows<P extends ListPath>(props: Props<P, RowOf<P>>) {
     <Section
       title={title}
       {...(span && { span })}
+      isBusy={isStale}
       aside={
         <div class="row">
-          {data && !isTop && (
+          {data && !isTop && !isStale && (
             <span class="soft">
               {number(data.page.totalElements)}
               {data.page.totalIsLowerBound && "+"}

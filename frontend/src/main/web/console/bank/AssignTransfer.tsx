@@ -98,7 +98,7 @@ function OrderChoice({ amount, chosen, onChoose }: ChoiceProps) {
     apiPath("/api/offline-payments", { state: "AWAITED", method: "TRANSFER", size: 100 }),
   );
   const fitting = q
-    ? search && found.data?.content.filter((it) => it.offlinePayment)
+    ? search && !found.isStale && found.data?.content.filter((it) => it.offlinePayment)
     : awaited.data?.content.filter((it) => it.offlinePayment?.missing === amount);
   const orders = (fitting || []).slice(0, CHOICES_MAX);
   return (

@@ -105,7 +105,8 @@ export function PhoneOrder({ customer }: { customer: User }) {
 }
 
 function Wines({ q, choose }: { q: string; choose: (wine: Wine) => void }) {
-  const { data } = useLoaded(apiPath("/api/products", { q, forSale: true, size: 10 }));
+  const { data, isStale } = useLoaded(apiPath("/api/products", { q, forSale: true, size: 10 }));
+  if (isStale) return <progress aria-label={text.findWine} />;
   const wines = data?.content;
   return wines?.length === 0 ? (
     <p class="soft">{text.noWines}</p>

@@ -90,7 +90,7 @@ export function ShelfPage() {
       {!isSearching && <Welcome />}
       {next && <ReleaseBanner RemindMe={RemindMe} sale={next} wine={wineOfNext} />}
       {further.length > 0 && <FurtherSales sales={further} wines={content} />}
-      <section class="stack wide" aria-labelledby="wines">
+      <section class="stack wide" aria-labelledby="wines" aria-busy={wines.isStale}>
         <Filters>
           <Heading id="wines">{text.count({ wines: page.totalElements })}</Heading>
         </Filters>

@@ -4,7 +4,9 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -52,6 +54,23 @@ class SearchPagesIT extends ShoppingTest {
         assertThat(byRole(AriaRole.HEADING, "비냐 알마비바 2020")).isVisible();
         assertThat(page.getByRole(AriaRole.MAIN)).containsText("칠레, 마이포 밸리, 푸엔테 알토");
         assertThat(page.getByRole(AriaRole.MAIN)).containsText("안데스 산기슭");
+    }
+
+    @Test
+    void the_previous_results_fade_while_a_search_is_pending() {
+        open("/");
+        assertThat(page.getByText(ALL_WINES)).isVisible();
+        List<Route> held = new ArrayList<>();
+        page.route("**/api/products?*", held::add);
+
+        byRole(AriaRole.COMBOBOX, "검색").fill("알마비바");
+
+        var wines = page.locator("section[aria-labelledby=wines] .shelf");
+        assertThat(wines).hasCSS("opacity", "0.3");
+        page.waitForCondition(() -> !held.isEmpty());
+        held.forEach(Route::resume);
+        assertThat(page.getByText(ALL_WINES)).isHidden();
+        assertThat(wines).hasCSS("opacity", "1");
     }
 
     @Test
