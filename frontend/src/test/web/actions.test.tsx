@@ -1,7 +1,9 @@
 import { render } from "preact";
 import { afterEach, expect, test, vi } from "vitest";
 
+import { Field } from "../../main/web/common/Field";
 import { LogOutButton } from "../../main/web/common/LogOutButton";
+import { RejectedError, type Problem } from "../../main/web/common/session";
 import { useAction } from "../../main/web/common/useAction";
 import { Action } from "../../main/web/console/Action";
 
@@ -44,6 +46,25 @@ test("the fields of a dialog are locked while its request is in flight", async (
   await expect.poll(isLocked).toBe(true);
   respond!({});
   await expect.poll(isLocked).toBe(false);
+});
+
+test("a rejected form names its fields by their labels, or else as the API does", async () => {
+  const page = document.body.appendChild(document.createElement("div"));
+  const errors = ["address.phone", "address.phone", "lines"].map((field) => ({ field }));
+  const rejection = new RejectedError({ code: "INVALID_REQUEST", errors } as Problem);
+  render(
+    <Action title="Edit" button="Save" action={() => Promise.reject(rejection)}>
+      <Field name="recipient" label="Recipient" />
+      <Field name="phone" label="Phone number" />
+    </Action>,
+    page,
+  );
+
+  page.querySelector("form")!.dispatchEvent(new Event("submit", { cancelable: true }));
+
+  await expect
+    .poll(() => page.querySelector("[role=alert] b")?.textContent)
+    .toBe("Not accepted: Phone number, lines");
 });
 
 test("a user learns that the logout has failed", async () => {

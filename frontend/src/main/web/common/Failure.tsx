@@ -1,3 +1,4 @@
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { fill, messages, type Message } from "../messages";
 import { day, time } from "./format";
 import { ResendLink } from "./ResendLink";
@@ -18,6 +19,9 @@ export function Failure({ of: problem }: { of: Problem | undefined }) {
         country: shop.country,
         code: problem.code,
       })}{" "}
+      {problem.code === "INVALID_REQUEST" && !!problem.errors?.length && (
+        <InvalidFields errors={problem.errors} />
+      )}
       {problem.code === "LOGIN_LOCKED" &&
         problem.retryAfter &&
         (problem.retryAfter < 60
@@ -32,4 +36,21 @@ export function Failure({ of: problem }: { of: Problem | undefined }) {
       )}
     </p>
   );
+}
+
+/** Names the rejected fields by their labels in the form, or else as the API does. */
+function InvalidFields({ errors }: { errors: NonNullable<Problem["errors"]> }) {
+  const element = useRef<HTMLElement>(null);
+  const [names, setNames] = useState<string[]>([]);
+  useLayoutEffect(() => {
+    const form = element.current!.closest("form, dialog, section, main");
+    const inputs = [...(form?.querySelectorAll<HTMLInputElement>("input, select, textarea") ?? [])];
+    const labelOf = (field: string) => {
+      const [input, other] = inputs.filter(({ name }) => `.${field}`.endsWith(`.${name}`));
+      // Radio buttons share their name, and so may the fields of two addresses.
+      return other ? undefined : input?.labels?.[0]?.textContent;
+    };
+    setNames([...new Set(errors.map(({ field }) => labelOf(field) || field))]);
+  }, [errors]);
+  return <b ref={element}>{messages.invalidFields({ fields: names.join(", ") })}</b>;
 }

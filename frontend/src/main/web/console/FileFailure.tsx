@@ -16,7 +16,7 @@ export function FileFailure({ of: problem }: { of: Problem | undefined }) {
   }
   return (
     <>
-      <Failure of={problem} />
+      <Failure of={problem && { ...problem, errors: [] }} />
       {problem?.errors && (
         <ul lang="en">
           {problem.errors.map(({ row, field, message }) => (
