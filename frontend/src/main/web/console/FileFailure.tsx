@@ -1,3 +1,4 @@
+import { useEffect, useRef } from "preact/hooks";
 import { Failure } from "../common/Failure";
 import type { Problem } from "../common/session";
 import { text } from "./text";
@@ -29,5 +30,19 @@ export function FileFailure({ of: problem }: { of: Problem | undefined }) {
         </ul>
       )}
     </>
+  );
+}
+
+/**
+ * A `FileFailure` that scrolls into view. An import's page is long, and a request that times out
+ * fails below the screen's edge, or far from the question that the merchant has answered.
+ */
+export function ImportFailure({ of: problem }: { of: Problem }) {
+  const element = useRef<HTMLDivElement>(null);
+  useEffect(() => void element.current!.scrollIntoView({ block: "nearest" }), [problem]);
+  return (
+    <div class="stack" ref={element}>
+      <FileFailure of={problem} />
+    </div>
   );
 }

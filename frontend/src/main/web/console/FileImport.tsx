@@ -6,7 +6,7 @@ import { fieldsOf } from "../common/Field";
 import { call } from "../common/session";
 import { useAction } from "../common/useAction";
 import { Head, Table } from "./Board";
-import { FileFailure } from "./FileFailure";
+import { ImportFailure } from "./FileFailure";
 import { FileField } from "./stock/FileField";
 import { text } from "./text";
 
@@ -96,7 +96,7 @@ export function FileImport(props: Props) {
       <div class="stack">
         {fileField}
         {isBusy && <p role="status">{words.reading}</p>}
-        <FileFailure of={problem} />
+        {problem && <ImportFailure of={problem} />}
       </div>
     );
   }
@@ -138,9 +138,10 @@ export function FileImport(props: Props) {
           <button class={props.hasNextStep ? "button" : "button primary"} aria-disabled={isBusy}>
             {button}
           </button>
+          {isBusy && <span role="status">{words.reading}</span>}
         </div>
       </form>
-      <FileFailure of={problem} />
+      {problem && <ImportFailure of={problem} />}
     </div>
   );
 }

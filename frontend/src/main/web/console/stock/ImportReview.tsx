@@ -3,7 +3,7 @@ import { apiPath, type ParametersOf } from "../../common/apiPath";
 import { fieldsOf } from "../../common/Field";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
-import { FileFailure } from "../FileFailure";
+import { ImportFailure } from "../FileFailure";
 import type { ChosenFile } from "../FileImport";
 import { Section } from "../Section";
 import { Choice } from "../settings/controls";
@@ -87,7 +87,7 @@ export function ImportReview({ first, answers, onAnswer, reloadJobs, onStart }: 
         aside={<span role="status">{reading.isBusy && text.files.reading}</span>}
       >
         <div class="stack">
-          <FileFailure of={reading.problem} />
+          {reading.problem && <ImportFailure of={reading.problem} />}
           {reading.problem && (
             <div class="row">
               <button class="button" type="button" onClick={() => answer(answers)}>
@@ -116,7 +116,7 @@ export function ImportReview({ first, answers, onAnswer, reloadJobs, onStart }: 
               </div>
             </form>
           )}
-          <FileFailure of={starting.problem} />
+          {starting.problem && <ImportFailure of={starting.problem} />}
         </div>
       </Section>
     </>

@@ -122,6 +122,34 @@ class WineImportPagesIT extends ConsoleTest {
     }
 
     @Test
+    void a_preview_that_times_out_shows_an_error_on_the_screen() {
+        page.setViewportSize(360, 740);
+        chooseFile(
+                """
+                Producer;Name;Type;Country;Size;Price;%2$s
+                %1$s;Les Merles;Sonderfüllung;France;75cl;59.000;
+                """
+                        .formatted(producer, unique("Shelf")));
+        var error = page.locator("main [role=alert]:has-text('We could not reach the shop')");
+
+        timeOutNextPreview();
+        button("Confirm columns").click();
+        assertThat(error).isInViewport();
+
+        confirmColumnsAndPrices();
+        timeOutNextPreview();
+        page.getByLabel("What does “Sonderfüllung” mean?").selectOption("White");
+        assertThat(error).isInViewport();
+    }
+
+    private void timeOutNextPreview() {
+        page.route(
+                "**/imports/preview?*",
+                route -> route.abort("timedout"),
+                new Page.RouteOptions().setTimes(1));
+    }
+
+    @Test
     void the_import_gets_all_answers_and_cannot_start_before_the_preview_has_them() {
         // The shop remembers the answers for a file with the same titles.
         chooseFile(
