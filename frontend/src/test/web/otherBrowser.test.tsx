@@ -29,9 +29,11 @@ function Release() {
 /** Without a sale, tells the page that it may have missed changes. */
 const pushOrderOf = (saleId?: string) =>
   act(() =>
-    vi.mocked(useChanges).mock.lastCall![0](
-      saleId ? { type: "order", id: "order", status: "NOTPAYED", at: "", saleId } : undefined,
-    ),
+    vi
+      .mocked(useChanges)
+      .mock.lastCall![0](
+        saleId ? { type: "order", id: "order", status: "NOTPAYED", at: "", saleId } : undefined,
+      ),
   );
 
 beforeEach(() => {

@@ -38,7 +38,7 @@ async function search(q: string) {
 beforeEach(async () => {
   await search("bar");
   respond(found("barolo"));
-  await vi.waitFor(() => expect(cells()).toEqual(["barolo"]));
+  await vi.waitUntil(() => cells().includes("barolo"));
 });
 
 afterEach(async () => {

@@ -178,6 +178,11 @@ function OwnCoupon({ coupon, name, returnCoupon }: OwnCouponProps) {
       <div>
         <h2>{name}</h2>
         <p class="soft">{termsOf(coupon)}</p>
+        {!coupon.used && !isOver && (
+          <p>
+            {text.howToUse} <a href="/">{orderTexts.orders.showWines}</a>
+          </p>
+        )}
         <div class="row">
           <SaveReceipt
             path={apiPath("/api/coupon-campaigns/{campaignId}/claims/me/receipt", {

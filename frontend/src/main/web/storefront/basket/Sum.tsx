@@ -28,7 +28,7 @@ export const Sum = ({ subtotal, quote, discount, deliveryCost, total }: Props) =
       <Savings of={quote?.savings} />
       {discount > 0 && (
         <div>
-          <dt>{text.coupon}</dt>
+          <dt>{text.promoCode}</dt>
           <dd>−{money(discount)}</dd>
         </div>
       )}

@@ -16,6 +16,7 @@ export function CancelLineButton({ line, ...props }: OrderProps & { line: OrderL
   if (max < 1) return null;
   return (
     <ReduceLineButton
+      class="quiet"
       order={order}
       line={line}
       max={max}

@@ -81,7 +81,7 @@ export function OrderSummary({
           <Savings of={order.savings} format={amount} />
           {promoDiscountOf(order) > 0 && (
             <div>
-              <dt>{order.promoCode ? text.coupon : text.discount}</dt>
+              <dt>{order.promoCode ? text.promoCode : text.discount}</dt>
               <dd>−{amount(promoDiscountOf(order))}</dd>
             </div>
           )}

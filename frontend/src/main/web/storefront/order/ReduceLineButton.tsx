@@ -18,6 +18,7 @@ type Props = {
   initial: number;
   label: string;
   confirm?: string;
+  class?: string;
   title: string;
   cancelLabel: string;
   /** Why the units are returned. A cancellation has no reason. */

@@ -134,7 +134,7 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
       {intent === "BACKORDER" && isUser && (
         <>
           {field}
-          {promo && <p class="soft">{text.couponDetail}</p>}
+          {promo && <p class="soft">{text.promoCodeDetail}</p>}
           {age.field}
         </>
       )}

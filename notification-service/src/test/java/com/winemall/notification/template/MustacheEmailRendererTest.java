@@ -426,8 +426,8 @@ class MustacheEmailRendererTest {
                         null);
 
         assertThat(write(served, JANE).text())
-                .contains("Your coupon was no longer valid", "Order total: ₩2,962,000");
-        assertThat(write(served, HANEUL).html()).contains("쿠폰을 사용하실 수 없게 되어");
+                .contains("Your promo code was no longer valid", "Order total: ₩2,962,000");
+        assertThat(write(served, HANEUL).html()).contains("프로모션 코드를 사용하실 수 없게 되어");
     }
 
     @ParameterizedTest

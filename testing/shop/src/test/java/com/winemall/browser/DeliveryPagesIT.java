@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -325,6 +326,20 @@ class DeliveryPagesIT extends ShoppingTest {
         action(page, "Refund").click();
         page.getByLabel("Bottles of").fill("1");
         assertThat(page.getByText("This refund settles the return")).isVisible();
+    }
+
+    @Test
+    void on_a_desktop_five_wines_get_half_of_the_page_and_fit_its_first_screen() {
+        var wines = Stream.generate(() -> addWine(2)).limit(5).toList();
+        var lines = wines.stream().map(wine -> wine.line(2)).toList();
+        var order = customer.order(wines.getFirst(), 2, Map.of("lines", lines, "fulfilment", HOME));
+        page.setViewportSize(1280, 900);
+
+        visit(pageOf(order.awaitStatus("NOTPAYED").pay()));
+
+        assertThat(button("Remove bottles")).hasCount(5);
+        assertThat(button("Remove bottles").last()).isInViewport();
+        assertThat(page.locator("main aside").boundingBox().width).isGreaterThan(500);
     }
 
     @Test

@@ -78,7 +78,7 @@ class DiscountPagesIT extends ConsoleTest {
         assertThat(page.locator(".ordered-case li > a"))
                 .containsText(new String[] {"1 × ", "1 × "});
         assertThat(saving(rule)).containsText("60,000");
-        assertThat(page.locator(".sum > div:has-text('Coupon') dd"))
+        assertThat(page.locator(".sum > div:has-text('Promo code') dd"))
                 .hasText(Pattern.compile("−\\D*5,000"));
         assertThat(link("Basket")).isHidden();
 

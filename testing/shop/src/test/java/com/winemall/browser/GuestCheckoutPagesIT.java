@@ -42,7 +42,7 @@ class GuestCheckoutPagesIT extends ShoppingTest {
         checkOutAsGuest("typo-" + email);
         orderAndPay("250,000 won");
         pay();
-        page.getByText("Wrong address?").click();
+        page.getByText("Wrong email address?").click();
         page.locator("[name=email]").fill(email);
         button("Update address").click();
         assertThat(page.getByText("We send your order emails to " + email)).isVisible();

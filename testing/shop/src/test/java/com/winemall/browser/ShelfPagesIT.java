@@ -64,6 +64,9 @@ class ShelfPagesIT extends ShoppingTest {
 
         var first = page.locator(".product-card").first();
         assertThat(first).containsText(Pattern.compile("Our pick.*(Vogüé|Leflaive)"));
+        var types = page.locator(".types .chip");
+        assertThat(types).hasCount(7);
+        types.all().forEach(type -> assertThat(type).isInViewport(WHOLLY));
         assertThat(link("View release")).isInViewport(WHOLLY);
         assertThat(first.locator("img")).isInViewport(WHOLLY);
         assertThat(first.locator(".name")).isInViewport();

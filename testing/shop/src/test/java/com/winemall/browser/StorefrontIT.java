@@ -675,6 +675,19 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
+    void a_claimed_coupon_says_how_to_use_it() {
+        giveCoupon(logIn(), 0);
+
+        open("/coupons");
+        assertThat(page.locator(".coupon:has(code)"))
+                .containsText("we apply your best coupon automatically");
+        open(addWine(1));
+        checkOut();
+
+        assertThat(page.locator(".sum > div:has-text('Promo code') dd")).hasText("−50,000 won");
+    }
+
+    @Test
     void a_customer_can_leave_the_waitlist_for_a_coupon() {
         var customer = logIn();
         var campaign = merchant.startCampaign(1, 50_000, Map.of());
