@@ -19896,6 +19896,9 @@ components:
       type: object
       description: The shop's launch checklist.
       properties:
+        countryLanguage:
+          type: string
+          description: The code of the language that is suggested for the shop's country.
         gaps:
           type: array
           description: The setup steps that are still incomplete.
@@ -19950,6 +19953,7 @@ components:
           format: int32
           description: "The statutory minimum return period, in days."
       required:
+      - countryLanguage
       - gaps
       - invoicing
       - missingNotices
@@ -32452,10 +32456,23 @@ components:
           format: int64
           description: The difference in units between the counters and the ledger
             and holds; any value but 0 indicates a bug.
+        firstBackorderId:
+          type: string
+          format: uuid
+          description: The ID of the order that is first in the backorder queue.
+        firstBackorderQuantity:
+          type: integer
+          format: int32
+          description: The number of units that the first backorder needs.
         held:
           type: integer
           format: int32
           description: The number of units reserved by unexpired holds and sales.
+        keptForBackorders:
+          type: integer
+          format: int32
+          description: "The number of units that are neither reserved nor for sale,\
+            \ because they wait until the first backorder can be filled."
         missing:
           type: integer
           format: int32
@@ -32482,6 +32499,7 @@ components:
       - available
       - drift
       - held
+      - keptForBackorders
       - missing
       - movementsTotal
       - onHand

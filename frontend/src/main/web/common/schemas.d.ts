@@ -1625,6 +1625,7 @@ export interface components {
             row: number;
         };
         Checklist: {
+            countryLanguage: string;
             gaps: ("SELLER" | "SHOP_NAME" | "REGION" | "WITHDRAWAL_DAYS" | "FULFILMENT" | "TERMS" | "PRIVACY" | "NOTICES" | "AGE_CHECK" | "PAYMENT_METHODS" | "OFF_SITE_BACKUP" | "TRIAL_ORDER")[];
             invoicing: "UNDECIDED" | "OFF" | "SIREN_MISSING" | "ON";
             missingNotices: ("LEGAL_GUARANTEE" | "SALE_TO_MINORS" | "HEALTH_WARNING")[];
@@ -4439,7 +4440,10 @@ export interface components {
             allotted: number;
             available: number;
             drift: number;
+            firstBackorderId?: string;
+            firstBackorderQuantity?: number;
             held: number;
+            keptForBackorders: number;
             missing: number;
             movementsTotal: number;
             onHand: number;

@@ -16,7 +16,7 @@ const MENU = {
   },
   orders: {
     orders: ["GET /api/orders/{id}/actions"],
-    packing: ["GET /api/today"],
+    packing: ["GET /api/today", "POST /api/orders/{id}/packing-slip"],
     deliveries: ["POST /api/orders/{id}/delivery"],
     pickup: ["GET /api/pickups"],
     withdrawals: ["POST /api/withdrawals/{id}/receipt"],

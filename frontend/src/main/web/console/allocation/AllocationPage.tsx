@@ -18,7 +18,7 @@ import { Figure } from "../Fact";
 import { OrderLink } from "../order/OrdersPage";
 import paths from "../paths.json";
 import { CancelSaleButton, CancellationProgress, CancelWine } from "../release/CancelSale";
-import { ItemTable, useChosenItem, WineTitle } from "../release/ItemTable";
+import { ItemActions, ItemTable, useChosenItem, WineTitle } from "../release/ItemTable";
 import { Rows } from "../Rows";
 import { EarningsLink } from "../reports/EarningsLink";
 import { Section } from "../Section";
@@ -52,6 +52,8 @@ const FIGURES = [
 type Props = { allocation: Allocation; reload: () => Promise<unknown> };
 type ItemProps = Props & { item: AllocationItem };
 
+const hasEnded = ({ status }: AllocationItem) => status === "RETURNING" || status === "CLOSED";
+
 /** An allocation: its list, who took what, and what staff can do. */
 export function AllocationPage({ id }: { id: string }) {
   const path = apiPath("/api/sales/{id}/allocations", { id });
@@ -83,6 +85,7 @@ export function AllocationPage({ id }: { id: string }) {
       action={
         <Actions
           allocation={it}
+          item={item}
           canCancel={!!sale.data && !sale.data.cancellationMessage}
           reload={reload}
         />
@@ -111,12 +114,11 @@ export function AllocationPage({ id }: { id: string }) {
           ),
         ]}
       />
-      {/* The key empties the forms, so that nothing that was typed for one wine changes another. */}
       <Fragment key={productId}>
         {item.cancellationMessage && itemsOf(it).some((other) => !other.cancellationMessage) && (
           <CancellationProgress of={id} productId={productId} />
         )}
-        <Summary allocation={it} item={item} reload={reload} />
+        <Summary allocation={it} item={item} />
       </Fragment>
       <SaleStory of={id} isAllocation />
       <Section
@@ -190,25 +192,14 @@ export function AllocationPage({ id }: { id: string }) {
   );
 }
 
-function Summary({ allocation, item, reload }: ItemProps) {
-  const { id, startsAt, endsAt, minimumBottles } = allocation;
+function Summary({ allocation, item }: Omit<ItemProps, "reload">) {
+  const { startsAt, endsAt, minimumBottles } = allocation;
   const items = itemsOf(allocation);
   const { productId, quantity, price, status, available, leftover, totals } = item;
   const { data: wine } = useLoaded(apiPath("/api/products/{id}", { id: productId }));
   const words = text.allocation;
-  const isOver = status === "RETURNING" || status === "CLOSED";
   return (
-    <Section
-      title={wine && items.length > 1 ? titleOf(wine) : text.bottles}
-      aside={
-        <MoreActions label={text.actionsForWine}>
-          {!isOver && <Changes allocation={allocation} item={item} reload={reload} />}
-          {items.length > 1 && !item.cancellationMessage && (
-            <CancelWine of={id} productId={productId} reload={reload} />
-          )}
-        </MoreActions>
-      }
-    >
+    <Section title={wine && items.length > 1 ? titleOf(wine) : text.bottles}>
       <div class="stack">
         <CaseNotice of={wine} />
         {available !== undefined && (
@@ -236,13 +227,14 @@ function Summary({ allocation, item, reload }: ItemProps) {
           {text.colon} {words.destinations[leftover.to]}.{" "}
           {!!minimumBottles && text.offer.minimumIs({ bottles: minimumBottles })}
         </p>
-        {isOver && <p class="soft">{words.over}</p>}
+        {hasEnded(item) && <p class="soft">{words.over}</p>}
       </div>
     </Section>
   );
 }
 
-function Actions({ allocation, canCancel, reload }: Props & { canCancel: boolean }) {
+function Actions({ allocation, item, canCancel, reload }: ItemProps & { canCancel: boolean }) {
+  const items = itemsOf(allocation);
   const words = text.allocation;
   const send = (action: "open" | "close") => async () => {
     await call("POST", apiPath(`/api/sales/{id}/${action}`, { id: allocation.id }));
@@ -250,6 +242,12 @@ function Actions({ allocation, canCancel, reload }: Props & { canCancel: boolean
   };
   return (
     <MoreActions>
+      <ItemActions items={items} chosen={item}>
+        {!hasEnded(item) && <Changes allocation={allocation} item={item} reload={reload} />}
+        {items.length > 1 && !item.cancellationMessage && (
+          <CancelWine of={allocation.id} productId={item.productId} reload={reload} />
+        )}
+      </ItemActions>
       {isRunning(allocation) && <AnnounceLink sale={allocation.id} />}
       <EarningsLink of={allocation.id} />
       {isRunning(allocation) && <SharedChanges allocation={allocation} reload={reload} />}

@@ -58,12 +58,23 @@ function Row({ of: row, allocation, reload }: Omit<Props, "rows"> & { of: Listed
       .flatMap((it) => it.orders)
       .map((it) => [it.orderId, it.paid]),
   );
+  const grant = (index: number) => {
+    const item = itemsOf(allocation)[index]!;
+    const { requested, granted } = itemsOf(row)[index]!;
+    const quantity = Math.min(requested - granted, item.totals?.free ?? 0);
+    return (
+      row.email &&
+      quantity > 0 && (
+        <Grant {...{ allocation, item, reload }} request={{ email: row.email, quantity }} />
+      )
+    );
+  };
   return (
     <tr>
       <td>{row.name ?? text.hasLeft}</td>
       <td>{row.email}</td>
       {itemsOf(row).length > 1
-        ? itemsOf(row).map((share) => (
+        ? itemsOf(row).map((share, index) => (
             <td class="amount">
               {share.quantity > 0 ? words.takenOf(share) : "–"}
               {(["requested", "granted", "grantedManually"] as const)
@@ -74,9 +85,15 @@ function Row({ of: row, allocation, reload }: Omit<Props, "rows"> & { of: Listed
                     {text.colon} {number(share[name])}
                   </div>
                 ))}
+              {grant(index)}
             </td>
           ))
-        : COLUMNS.map((name) => <td class="amount">{row[name] > 0 ? number(row[name]) : "–"}</td>)}
+        : COLUMNS.map((name) => (
+            <td class="amount">
+              {row[name] > 0 ? number(row[name]) : "–"}
+              {name === "requested" && grant(0)}
+            </td>
+          ))}
       <td>
         {[...orders].map(([orderId, paid]) => (
           <div>
@@ -85,20 +102,6 @@ function Row({ of: row, allocation, reload }: Omit<Props, "rows"> & { of: Listed
         ))}
         {itemsOf(row).some((it) => it.declined) && words.actions.DECLINED}
         {row.removed && <span class="badge ended">{words.notListed}</span>}
-        {itemsOf(allocation).map((item, index) => {
-          const { requested, granted } = itemsOf(row)[index]!;
-          const quantity = Math.min(requested - granted, item.totals?.free ?? 0);
-          return (
-            row.email &&
-            quantity > 0 && (
-              <Grant
-                key={item.productId}
-                {...{ allocation, item, reload }}
-                request={{ email: row.email, quantity }}
-              />
-            )
-          );
-        })}
       </td>
     </tr>
   );

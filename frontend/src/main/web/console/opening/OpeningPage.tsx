@@ -46,6 +46,8 @@ export function OpeningPage() {
 
   const { gaps, settings } = checklist;
   const trialOrder = settings.opening.open ? undefined : checklist.trialOrder;
+  // Saving the country may add the browser's language to those of the console.
+  const isLanguageSettled = navigator.language.startsWith(language) || !gaps.includes("REGION");
   const wine = verdictOf.orderable(wines);
   const verdicts = {
     seller: verdictOf.seller(checklist),
@@ -56,7 +58,6 @@ export function OpeningPage() {
     email: verdictOf.email(email),
     payments: verdictOf.payments(checklist, provider),
     invoices: verdictOf.invoices(checklist),
-    ageCheck: verdictOf.ageCheck(checklist, agency),
     wines: verdictOf.firstWines(wines),
     trialOrder: verdictOf.trialOrder(checklist),
   };
@@ -64,9 +65,10 @@ export function OpeningPage() {
     title: words.steps[name],
     verdict: verdicts[name],
   });
+  const ageCheck = verdictOf.ageCheck(checklist, agency);
   // Only Docker Compose reports its backups to the shop.
   const backups = offSite && verdictOf.backups(offSite);
-  const left = [...Object.values(verdicts), backups].filter(
+  const left = [...Object.values(verdicts), ageCheck, backups].filter(
     (it) => it && it.state !== "done",
   ).length;
 
@@ -75,14 +77,15 @@ export function OpeningPage() {
       <div class="opening stack">
         <h1>{text.areas.opening}</h1>
         <p>{shop.open ? words.isOpen : words.intro}</p>
-        {!shop.open && <AccountLanguage />}
+        {!shop.open && isLanguageSettled && <AccountLanguage />}
         <ol>
-          <Step {...step("seller")}>
-            <a href={paths.settings}>{words.editSeller}</a>
-          </Step>
           <Step {...step("region")}>
             <a href={paths.settings}>{words.editRegion}</a>
             <a href={paths.orderSettings}>{words.editVat}</a>
+            <a href={paths.settings}>{words.editLanguages}</a>
+          </Step>
+          <Step {...step("seller")}>
+            <a href={paths.settings}>{words.editSeller}</a>
           </Step>
           <Step {...step("fulfilment")}>
             <a href={paths.deliverySettings}>{words.editFulfilment}</a>
@@ -91,7 +94,9 @@ export function OpeningPage() {
             <a href={paths.legalSettings}>{words.editTerms}</a>
           </Step>
           <Step {...step("notices")}>
-            {gaps.includes("NOTICES") && <a href={paths.legalSettings}>{words.addNotices}</a>}
+            {gaps.includes("NOTICES") && !gaps.includes("REGION") && (
+              <a href={paths.legalSettings}>{words.addNotices}</a>
+            )}
           </Step>
           <Step {...step("email")}>
             {email.data && email.data.provider !== "NONE" && (
@@ -105,12 +110,14 @@ export function OpeningPage() {
           <Step {...step("invoices")}>
             <a href={paths.invoiceSettings}>{words.editInvoices}</a>
           </Step>
-          <Step {...step("ageCheck")}>
-            <a href={paths.orderSettings}>{words.editAgeCheck}</a>
-            {settings.age.adultCheck !== "OFF" && (
-              <RecheckButton recheck={agency.reload} label={words.checkAgency} />
-            )}
-          </Step>
+          {ageCheck && (
+            <Step title={words.steps.ageCheck} verdict={ageCheck}>
+              <a href={paths.orderSettings}>{words.editAgeCheck}</a>
+              {settings.age.adultCheck !== "OFF" && (
+                <RecheckButton recheck={agency.reload} label={words.checkAgency} />
+              )}
+            </Step>
+          )}
           <Step {...step("wines")}>
             <a href={paths.newWine}>{text.areas.newWine}</a>
             <a href={paths.wineImport}>{words.importWines}</a>

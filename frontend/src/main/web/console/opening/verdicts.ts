@@ -1,10 +1,12 @@
 import { countryName } from "../../common/address";
 import type { Api, PageOf, Wine } from "../../common/api";
+import { languages } from "../../common/language";
 import { shop } from "../../common/shop";
 import type { Loaded } from "../../common/useLoaded";
 import { titleOf } from "../../common/wineTexts";
+import { languageName } from "../languageName";
 import { text } from "../text";
-import { checking, done, toDo, type Verdict } from "./Step";
+import { checking, done, failed, toDo, type Verdict } from "./Step";
 
 type Checklist = Api["Checklist"];
 type ProviderStatus = Api["ProviderStatus"];
@@ -12,26 +14,38 @@ type ProviderStatus = Api["ProviderStatus"];
 const words = text.opening;
 
 export function seller({ gaps, missingParticulars, settings }: Checklist) {
+  if (gaps.includes("REGION")) return toDo(words.countryFirst);
   const names: Record<string, string> = words.particulars;
   if (gaps.includes("SELLER")) {
     const missing = missingParticulars.map((it) => names[it] ?? it).join(", ");
-    return toDo(
-      words.sellerLacks({ list: missing }),
-      gaps.includes("REGION") && words.countryFirst({ country: shop.country }),
-    );
+    return toDo(words.sellerLacks({ list: missing }));
   }
   return gaps.includes("SHOP_NAME")
     ? toDo(words.noShopName)
     : done(words.sellerIs({ seller: settings.merchant.name ?? "", shop: settings.branding.name }));
 }
 
-export function region({ gaps, withdrawalDaysMin, settings: { region, vat } }: Checklist) {
+export function region({
+  gaps,
+  withdrawalDaysMin,
+  countryLanguage,
+  settings: { region, vat },
+}: Checklist) {
   if (gaps.includes("WITHDRAWAL_DAYS"))
     return toDo(words.tooFewDays({ min: withdrawalDaysMin, days: region.withdrawalDays }));
   const chosen = `${countryName(region.country)}, ${region.currency}, ${region.zone}`;
-  return gaps.includes("REGION")
-    ? toDo(words.confirmRegion({ now: chosen }))
-    : done(chosen, !vat.percent && vat.changes.length === 0 && words.noVat);
+  if (gaps.includes("REGION")) return toDo(words.confirmRegion({ now: chosen }));
+  const warnings = [
+    !vat.percent && vat.changes.length === 0 && words.noVat,
+    // English stands in for the languages that have no translation, and is no proposal.
+    countryLanguage !== "en" &&
+      countryLanguage !== languages[0] &&
+      words.languageProposed({ name: languageName(countryLanguage) }),
+  ];
+  return done(
+    `${chosen}. ${words.languagesAre({ list: languages.map(languageName).join(", ") })}`,
+    warnings.filter(Boolean).join(" "),
+  );
 }
 
 export function fulfilment({ gaps, settings: { delivery, pickup } }: Checklist) {
@@ -55,6 +69,7 @@ export function terms({ gaps }: Checklist) {
 }
 
 export function notices({ gaps, missingNotices }: Checklist) {
+  if (gaps.includes("REGION")) return toDo(words.countryFirst);
   const list = missingNotices.map((it) => text.settings.notices.names[it]).join(", ");
   return gaps.includes("NOTICES") ? toDo(words.noticesLack({ list })) : done(words.noticesComplete);
 }
@@ -75,7 +90,7 @@ export function email(test: Loaded<Api["EmailTest"]>): Verdict {
   }
   const fix = provider === "SMTP" ? words.fixSmtp : words.fixSes;
   return last.lastError
-    ? toDo(`${words.emailFailed({ reason: last.lastError })} ${fix}`)
+    ? failed(`${words.emailFailed} ${fix}`, last.lastError)
     : { state: "checking", finding: words.emailSending };
 }
 
@@ -93,10 +108,12 @@ export function invoices({ invoicing }: Checklist) {
   return invoicing === "ON" || invoicing === "OFF" ? done(finding) : toDo(finding);
 }
 
+/** Age verification works only in Korea. Other shops have this step only if they turned it on. */
 export function ageCheck({ gaps, settings }: Checklist, agency: Loaded<ProviderStatus>) {
   if (settings.age.adultCheck !== "OFF") {
     return ofProvider(agency, words.noAgency, "WINEMALL_IDENTIFICATION_");
   }
+  if (settings.region.country !== "KR" || gaps.includes("REGION")) return undefined;
   return gaps.includes("AGE_CHECK")
     ? toDo(words.chooseAgeCheck)
     : done(words.ageCheckOff, words.ageCheckInKorea({ country: shop.country }));
@@ -108,7 +125,7 @@ export function ageCheck({ gaps, settings }: Checklist, agency: Loaded<ProviderS
  */
 function ofProvider(status: Loaded<ProviderStatus>, notSetUp: string, prefix: string): Verdict {
   if (!status.data) return checking(status);
-  const { provider, state, detail = "", webhookReceived } = status.data;
+  const { provider, state, detail, webhookReceived } = status.data;
   const names: Record<string, string> = words.providers;
   const name = names[provider] ?? provider;
   switch (state) {
@@ -125,9 +142,9 @@ function ofProvider(status: Loaded<ProviderStatus>, notSetUp: string, prefix: st
     case "NOT_SET_UP":
       return toDo(notSetUp);
     case "KEY_REJECTED":
-      return toDo(words.keyRejected({ name, detail, settings: `${prefix}${provider}_…` }));
+      return failed(words.keyRejected({ name, settings: `${prefix}${provider}_…` }), detail);
     case "NO_RESPONSE":
-      return toDo(words.noResponse({ name, detail }));
+      return failed(words.noResponse({ name }), detail);
   }
 }
 

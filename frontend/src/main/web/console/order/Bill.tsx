@@ -92,7 +92,7 @@ const Total = ({ order, isReduced }: { order: Order; isReduced: boolean }) => (
     {(promoDiscountOf(order) > 0 || order.promoCode) && (
       <div>
         <dt>
-          {order.promoCode ? text.coupon : text.orderDiscount}{" "}
+          {order.promoCode ? text.promoCode : text.orderDiscount}{" "}
           {order.promoCode && <code>{order.promoCode}</code>}
           {order.promoCodeLapsed && <div class="soft">{text.promoCodeLapsed}</div>}
         </dt>

@@ -98,7 +98,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
     ),
     makeReady: mayFulfil && order.status === "PREPARING" && !isSent && (
       <Action
-        title={text.makeReady}
+        title={text.readyNow}
         isMain={main === "makeReady"}
         successMessage={text.saved}
         button={text.readyNow}
@@ -139,7 +139,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
       order.status === "SHIPPING" &&
       !order.refunded && (
         <Action
-          title={text.deliver}
+          title={text.deliverNow}
           isMain={main === "deliver"}
           successMessage={text.saved}
           button={text.deliverNow}

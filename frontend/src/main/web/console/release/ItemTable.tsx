@@ -1,4 +1,4 @@
-import type { ComponentChildren } from "preact";
+import { Fragment, type ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { titleOf } from "../../common/wineTexts";
 import { Table } from "../Board";
@@ -18,6 +18,22 @@ export function useChosenItem<T extends Item>(items: T[]) {
   const [chosen, choose] = useState<string>();
   return [items.find(({ productId }) => productId === chosen) ?? items[0]!, choose] as const;
 }
+
+type ActionsProps = { items: Item[]; chosen: Item; children: ComponentChildren };
+
+/** The entries of a sale's menu that change the chosen wine. It is named if there are several. */
+export const ItemActions = ({ items, chosen, children }: ActionsProps) => (
+  // The key empties the forms, so that nothing that was typed for one wine changes another.
+  <Fragment key={chosen.productId}>
+    {items.length > 1 && (
+      <p class="soft">
+        <WineTitle id={chosen.productId} />
+      </p>
+    )}
+    {children}
+    <hr />
+  </Fragment>
+);
 
 type Props<T> = {
   items: T[];

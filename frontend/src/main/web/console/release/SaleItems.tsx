@@ -8,7 +8,7 @@ import { itemsOf } from "../../common/sales";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { titleOf } from "../../common/wineTexts";
-import { Action, MoreActions } from "../Action";
+import { Action } from "../Action";
 import type { SaleItem } from "../api";
 import { Figure } from "../Fact";
 import paths from "../paths.json";
@@ -20,17 +20,16 @@ import { text } from "../text";
 import { CancellationProgress, CancelWine } from "./CancelSale";
 import { Holders } from "./Entries";
 import { SaleState } from "./SaleState";
-import { ItemTable, useChosenItem } from "./ItemTable";
+import { ItemActions, ItemTable } from "./ItemTable";
 import { useWine } from "./useWine";
 import { AllocationRequests } from "./AllocationRequests";
 import { WriteOff } from "./WriteOff";
 
-type Props = { sale: Sale; reload: () => Promise<void> };
-type ItemProps = Props & { item: SaleItem };
+type Props = { sale: Sale; item: SaleItem };
+type ActionProps = Props & { reload: () => Promise<void> };
 
-/** The wines of a release or a ballot, and the figures, actions and customers of the chosen one. */
-export function SaleItems({ sale, reload }: Props) {
-  const [item, choose] = useChosenItem(itemsOf(sale));
+/** The wines of a release or a ballot, and the figures and customers of the chosen one. */
+export function SaleItems({ sale, item, choose }: Props & { choose: (productId: string) => void }) {
   const { id, ballot } = sale;
   const { productId } = item;
   return (
@@ -52,7 +51,7 @@ export function SaleItems({ sale, reload }: Props) {
         {item.cancellationMessage && !sale.cancellationMessage && (
           <CancellationProgress of={id} productId={productId} />
         )}
-        <Bottles sale={sale} item={item} reload={reload} />
+        <Bottles sale={sale} item={item} />
         {item.status !== "SCHEDULED" && !ballot && (
           <>
             <AllocationRequests of={id} item={item} />
@@ -64,7 +63,7 @@ export function SaleItems({ sale, reload }: Props) {
   );
 }
 
-function Bottles({ sale, item, reload }: ItemProps) {
+function Bottles({ sale, item }: Props) {
   const { id, ballot, startsAt, minimumBottles } = sale;
   const { productId } = item;
   const wine = useWine(productId);
@@ -75,17 +74,7 @@ function Bottles({ sale, item, reload }: ItemProps) {
     () => 2_000,
   ).data?.database;
   return (
-    <Section
-      title={wine && itemsOf(sale).length > 1 ? titleOf(wine) : text.bottles}
-      aside={
-        <MoreActions label={text.actionsForWine}>
-          {item.status !== "CLOSED" && <Changes sale={sale} item={item} reload={reload} />}
-          {itemsOf(sale).length > 1 && !item.cancellationMessage && (
-            <CancelWine of={id} productId={productId} reload={reload} />
-          )}
-        </MoreActions>
-      }
-    >
+    <Section title={wine && itemsOf(sale).length > 1 ? titleOf(wine) : text.bottles}>
       <dl class="stats">
         <Figure name={text.left} value={item.remaining} />
         <Figure name={text.ofBottles} value={item.quantity} />
@@ -114,11 +103,20 @@ function Bottles({ sale, item, reload }: ItemProps) {
   );
 }
 
+export const SaleItemActions = ({ sale, item, reload }: ActionProps) => (
+  <ItemActions items={itemsOf(sale)} chosen={item}>
+    {item.status !== "CLOSED" && <Changes sale={sale} item={item} reload={reload} />}
+    {itemsOf(sale).length > 1 && !item.cancellationMessage && (
+      <CancelWine of={sale.id} productId={item.productId} reload={reload} />
+    )}
+  </ItemActions>
+);
+
 function Changes({
   sale: { id, ballot },
   item: { productId, quantity, status },
   reload,
-}: ItemProps) {
+}: ActionProps) {
   const receive = async ({ received, reference }: Fields<"received" | "reference">) => {
     const body = { quantity: Number(received), reference, saleId: id };
     await call("POST", apiPath("/api/products/{id}/receipts", { id: productId }), { body });

@@ -9,6 +9,7 @@ import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { MoreActions } from "../Action";
 import { AnnounceLink } from "../announcement/AnnounceLink";
+import type { SaleItem } from "../api";
 import { Board } from "../Board";
 import { Chart } from "../Chart";
 import { DeleteButton } from "../DeleteButton";
@@ -19,10 +20,11 @@ import { text } from "../text";
 import { Ballot } from "./Ballot";
 import { CancelSaleButton, CancellationProgress } from "./CancelSale";
 import { Entries, Winners } from "./Entries";
+import { useChosenItem } from "./ItemTable";
 import { RelatedEntries } from "./RelatedEntries";
 import { ReleaseLink } from "./ReleaseLink";
 import { Reviews } from "./Reviews";
-import { SaleItems } from "./SaleItems";
+import { SaleItemActions, SaleItems } from "./SaleItems";
 import { SaleState } from "./SaleState";
 import { SaleStory } from "./SaleStory";
 import { sumOf } from "./sumOf";
@@ -40,6 +42,7 @@ export function SalePage({ id }: { id: string }) {
     it && !it.ballot ? apiPath("/api/sales/{id}/statistics", { id }) : undefined,
     () => pollInterval(it),
   );
+  const [item, choose] = useChosenItem(it ? itemsOf(it) : []);
   if (sale.problem) {
     return <Board title={text.notFound} />;
   }
@@ -50,11 +53,11 @@ export function SalePage({ id }: { id: string }) {
     <Board
       title={it.name}
       aside={<SaleState of={it} />}
-      action={<Actions sale={it} reload={sale.reload} />}
+      action={<Actions sale={it} item={item} reload={sale.reload} />}
     >
       {it.cancellationMessage && <CancellationProgress of={id} />}
       {it.ballot && <Ballot sale={it} ballot={it.ballot} />}
-      <SaleItems sale={it} reload={sale.reload} />
+      <SaleItems sale={it} item={item} choose={choose} />
       {it.ballot?.stage === "DRAWN" && <Winners of={id} />}
       {it.ballot && it.ballot.stage !== "PLANNED" && (
         <RelatedEntries sale={it} ballot={it.ballot} />
@@ -97,7 +100,9 @@ export function SalePage({ id }: { id: string }) {
   );
 }
 
-function Actions({ sale, reload }: { sale: Sale; reload: () => Promise<void> }) {
+type ActionsProps = { sale: Sale; item: SaleItem; reload: () => Promise<void> };
+
+function Actions({ sale, item, reload }: ActionsProps) {
   const { isBusy, problem, run } = useAction();
   const change = async (action: "open" | "pause" | "resume" | "close") => {
     await call("POST", apiPath(`/api/sales/{id}/${action}`, { id: sale.id }));
@@ -128,6 +133,7 @@ function Actions({ sale, reload }: { sale: Sale; reload: () => Promise<void> }) 
         <AnnounceLink sale={sale.id} isMain />
       )}
       <MoreActions>
+        <SaleItemActions sale={sale} item={item} reload={reload} />
         {sale.status === "PAUSED" && <AnnounceLink sale={sale.id} />}
         {!isClosed && (
           <a class="button" href={`${paths.sales}/plan/${sale.id}`}>

@@ -8,6 +8,8 @@ import { amountOf, MoneyField } from "../MoneyField";
 import { text } from "../text";
 import bounds from "./bounds.json";
 import { Choice, Countries, EditButton, listOf } from "./controls";
+import { zoneInWords } from "./Differences";
+import { FoldedFields } from "./FoldedFields";
 import { SettingField, settingsIn } from "./SettingField";
 import { useRows } from "./useRows";
 import type { Settings, View } from "./values";
@@ -87,8 +89,12 @@ export function DeliveryFields({ delivery, all }: { delivery: Delivery; all: str
       </p>
       {ids}
       {rows.map(({ id, value: zone }, index) => (
-        <fieldset key={id} class="stack store">
-          <legend>{words.zones.zone({ number: index + 1 })}</legend>
+        <FoldedFields
+          key={id}
+          title={words.zones.zone({ number: index + 1 })}
+          saved={zone.name && zoneInWords(zone as Api["DeliveryZone"])}
+          hasError={previewOf(preview, id)?.conflictsWith !== undefined}
+        >
           <Field
             name={`${id}.name`}
             label={words.zones.name}
@@ -121,7 +127,7 @@ export function DeliveryFields({ delivery, all }: { delivery: Delivery; all: str
           <div class="row">
             <EditButton onClick={() => remove(id)}>{words.zones.remove}</EditButton>
           </div>
-        </fieldset>
+        </FoldedFields>
       ))}
       {rows.length < bounds.DELIVERY.zones.max && (
         <div class="row">

@@ -1,12 +1,14 @@
 import { useState } from "preact/hooks";
 import type { Api } from "../../common/api";
 import { Field, type Fields } from "../../common/Field";
+import { localized } from "../../common/language";
 import { newId } from "../newId";
 import { text } from "../text";
 import { textOf } from "../textOf";
 import bounds from "./bounds.json";
 import { AllLanguages, Check, EditButton, listOf } from "./controls";
 import { DeliveryFields, deliveryOf, proposed } from "./DeliveryFields";
+import { FoldedFields } from "./FoldedFields";
 import { SettingField, settingsIn } from "./SettingField";
 import { SettingsBoard, SettingsForm } from "./SettingsForm";
 import type { Settings } from "./values";
@@ -51,6 +53,11 @@ const pickupOf = (fields: Fields) => ({
 
 type Draft = Partial<Api["PickupStore"]> & { id: string };
 
+const storeInWords = ({ name, address, closed }: Draft) =>
+  name &&
+  address &&
+  `${localized(name)}, ${localized(address)}${closed ? ` (${words.storeFields.closed})` : ""}`;
+
 function PickupFields({ pickup }: { pickup: Settings["pickup"] }) {
   const setting = settingsIn("PICKUP", pickup);
   const [stores, setStores] = useState<Draft[]>(pickup.stores);
@@ -60,8 +67,11 @@ function PickupFields({ pickup }: { pickup: Settings["pickup"] }) {
       <SettingField {...setting("collectWithin")} hint={words.collectHint} unit="days" />
       <input type="hidden" name="stores" value={stores.map(({ id }) => id).join()} />
       {stores.map((store, index) => (
-        <fieldset key={store.id} class="stack store">
-          <legend>{words.store({ number: index + 1 })}</legend>
+        <FoldedFields
+          key={store.id}
+          title={words.store({ number: index + 1 })}
+          saved={storeInWords(store)}
+        >
           {(["name", "address", "hours"] as const).map((it) => (
             <AllLanguages
               name={`${store.id}.${it}`}
@@ -84,7 +94,7 @@ function PickupFields({ pickup }: { pickup: Settings["pickup"] }) {
               {words.removeStore}
             </EditButton>
           </div>
-        </fieldset>
+        </FoldedFields>
       ))}
       <div class="row">
         <EditButton onClick={() => setStores([...stores, { id: newId() }])}>

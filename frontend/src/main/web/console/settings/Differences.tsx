@@ -78,7 +78,14 @@ const methodInWords = ({ method, groupIds }: Api["OfferedMethod"]) =>
 const vatChangeInWords = ({ from, percent }: Api["VatRateChange"]) =>
   words.vatChanges.summary({ percent, from: date(instantOf(`${from}T12:00`)) });
 
-function zoneInWords({ name, countries, postalCodes, prices, freeFrom, vat }: Api["DeliveryZone"]) {
+export function zoneInWords({
+  name,
+  countries,
+  postalCodes,
+  prices,
+  freeFrom,
+  vat,
+}: Api["DeliveryZone"]) {
   const parts = [
     [...countries.map(countryName), ...postalCodes].join(", ") || words.zones.otherCountries,
     ...prices.map(({ upTo, cost }) =>

@@ -41,33 +41,41 @@ export const OrderSettingsPage = () => (
             </>
           )}
         </SettingsForm>
-        <SettingsForm
-          latest={latest}
-          section="AGE"
-          partsOf={({ adultCheck }) => ({ adultCheck: adultCheck as Api["AgeForm"]["adultCheck"] })}
-        >
-          {({ age }) => (
-            <fieldset class="stack">
-              <legend>{words.fields.AGE.adultCheck}</legend>
-              {Object.entries(words.adultChecks).map(([value, label]) => (
-                <label class="check">
-                  <input
-                    type="radio"
-                    name="adultCheck"
-                    value={value}
-                    defaultChecked={value === age.adultCheck}
-                  />
-                  <span>{label}</span>
-                </label>
-              ))}
-              <p class="soft">{words.ageHint}</p>
-            </fieldset>
-          )}
-        </SettingsForm>
+        {hasAgeCheck(latest.view.settings) && (
+          <SettingsForm
+            latest={latest}
+            section="AGE"
+            partsOf={({ adultCheck }) => ({
+              adultCheck: adultCheck as Api["AgeForm"]["adultCheck"],
+            })}
+          >
+            {({ age }) => (
+              <fieldset class="stack">
+                <legend>{words.fields.AGE.adultCheck}</legend>
+                {Object.entries(words.adultChecks).map(([value, label]) => (
+                  <label class="check">
+                    <input
+                      type="radio"
+                      name="adultCheck"
+                      value={value}
+                      defaultChecked={value === age.adultCheck}
+                    />
+                    <span>{label}</span>
+                  </label>
+                ))}
+                <p class="soft">{words.ageHint}</p>
+              </fieldset>
+            )}
+          </SettingsForm>
+        )}
       </>
     )}
   </SettingsBoard>
 );
+
+/** Age verification works only in Korea. Any other shop can only turn it off. */
+const hasAgeCheck = ({ region, age }: Settings) =>
+  region.country === "KR" || age.adultCheck !== "OFF";
 
 function TimeFields({ times }: { times: Settings["timesToPay"] }) {
   const setting = settingsIn("TIMES_TO_PAY", times);

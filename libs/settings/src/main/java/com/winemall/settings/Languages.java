@@ -101,7 +101,7 @@ public final class Languages {
     }
 
     /// Returns the language whose file lists this country, or else English.
-    static Language ofCountry(String country) {
+    public static Language ofCountry(String country) {
         return BY_COUNTRY.getOrDefault(country, ENGLISH);
     }
 

@@ -8,6 +8,7 @@ import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.settings.SettingsHistoryRepository.SettingsChange;
+import com.winemall.settings.Languages;
 import com.winemall.settings.PrescribedNotice;
 import com.winemall.settings.ShopSettings;
 import com.winemall.settings.TrialMode;
@@ -54,6 +55,7 @@ class OpeningChecklist {
                 shop.merchant().missing(shop.law()),
                 shop.notices().missingUnder(shop.law()),
                 shop.law().withdrawalDaysMin(),
+                Languages.ofCountry(shop.region().country()).code(),
                 orders.newest().map(this::trialOrder).orElse(null),
                 invoicing(shop));
     }
@@ -121,6 +123,7 @@ class OpeningChecklist {
     ///   name
     /// @param missingNotices the prescribed notices whose official text or artwork is missing
     /// @param withdrawalDaysMin the statutory minimum return period, in days
+    /// @param countryLanguage the code of the language that is suggested for the shop's country
     /// @param trialOrder the most recent order, if any
     /// @param invoicing the invoicing status. `UNDECIDED` means that invoices are usual in the
     ///   shop's country and the merchant has not saved a choice. `SIREN_MISSING` means that a
@@ -131,6 +134,7 @@ class OpeningChecklist {
             List<String> missingParticulars,
             List<PrescribedNotice> missingNotices,
             int withdrawalDaysMin,
+            String countryLanguage,
             @Nullable TrialOrder trialOrder,
             InvoicingStatus invoicing) {}
 

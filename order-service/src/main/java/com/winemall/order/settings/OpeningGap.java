@@ -27,7 +27,7 @@ enum OpeningGap {
     PRIVACY,
     /// The official text or artwork of a notice that the law prescribes is missing.
     NOTICES,
-    /// The age check is off, and the merchant has not decided so.
+    /// The age check, which works only in Korea, is off there, and the merchant has not decided so.
     AGE_CHECK,
     /// No payment method works for all customers.
     PAYMENT_METHODS,
@@ -66,7 +66,8 @@ enum OpeningGap {
                                         || isTemplate(shop.texts().privacy());
                         case NOTICES -> !shop.notices().missingUnder(shop.law()).isEmpty();
                         case AGE_CHECK ->
-                                !decided.contains(SectionName.AGE)
+                                shop.law().isKorean()
+                                        && !decided.contains(SectionName.AGE)
                                         && shop.age().adultCheck() == AdultsOnly.OFF;
                         case PAYMENT_METHODS -> !canAllPay;
                         case OFF_SITE_BACKUP -> lacksOffSiteBackup;

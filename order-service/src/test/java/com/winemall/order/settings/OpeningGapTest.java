@@ -97,19 +97,18 @@ class OpeningGapTest {
     }
 
     @Test
-    void only_selling_without_an_age_check_needs_a_decision() {
+    void only_selling_in_korea_without_an_age_check_needs_a_decision() {
         var decided = Set.of(REGION, PICKUP, TERMS, PRIVACY);
+        var korean = InitialSettings.of(Map.of());
+        var checking = korean.with(new AgeRule(AdultsOnly.ORDER));
 
-        assertThat(OpeningGap.in(READY, decided, true, true, false))
-                .containsExactly(OpeningGap.AGE_CHECK);
-        assertThat(
-                        OpeningGap.in(
-                                READY.with(new AgeRule(AdultsOnly.ORDER)),
-                                decided,
-                                true,
-                                true,
-                                false))
-                .isEmpty();
+        assertThat(OpeningGap.in(korean, decided, true, true, false))
+                .contains(OpeningGap.AGE_CHECK);
+        assertThat(OpeningGap.in(korean, DECIDED, true, true, false))
+                .doesNotContain(OpeningGap.AGE_CHECK);
+        assertThat(OpeningGap.in(checking, decided, true, true, false))
+                .doesNotContain(OpeningGap.AGE_CHECK);
+        assertThat(OpeningGap.in(READY, decided, true, true, false)).isEmpty();
     }
 
     @Test

@@ -264,6 +264,29 @@ class AllocationPagesIT extends ShoppingTest {
     }
 
     @Test
+    void a_request_is_granted_on_its_row_and_the_other_actions_share_one_menu() {
+        offer(1, customer, shop.newShopper());
+        customer.login()
+                .put(allocation.path() + "/allocation-requests/me", Map.of("quantity", 2))
+                .expect(200);
+        openAsAdministrator(console);
+
+        assertThat(page.locator(".more-actions")).hasCount(1);
+        assertThat(Console.moreActions(page))
+                .containsText(new String[] {"Assign bottles manually", "End now"});
+        var grant = page.locator(".shares .action > button");
+        grant.click();
+        var form = page.locator("dialog[open]");
+        assertThat(form.locator("[name=email]")).hasValue(customer.login().email());
+        assertThat(form.locator("[name=quantity]")).hasValue("2");
+        button("Create order").click();
+
+        assertThat(page.getByText("Order created")).isVisible();
+        assertThat(grant).hasCount(0);
+        assertThat(shares().at("/0/grantedManually").asInt()).isEqualTo(2);
+    }
+
+    @Test
     void the_pages_are_accessible_and_fit_a_phone() {
         offer(3, customer);
         logInWithForm(customer.login());

@@ -487,11 +487,21 @@ class ConsoleFormsIT extends ConsoleTest {
     }
 
     @Test
+    void a_shipped_order_is_marked_as_delivered() {
+        var order = ship(buy(shop.newShopper(), merchant.addWine(1), 1, DELIVERY));
+        open("/console/orders/" + order.id());
+
+        openAction(page, "Mark as delivered").getByRole(AriaRole.BUTTON).click();
+
+        order.awaitStatus("DELIVERED");
+    }
+
+    @Test
     void a_form_that_is_gone_after_it_was_sent_leaves_a_confirmation() {
         var order = buy(shop.newShopper(), merchant.addWine(1), 1, PICKUP);
         open("/console/orders/" + order.id());
 
-        openAction(page, "Ready for pick-up").getByRole(AriaRole.BUTTON).click();
+        openAction(page, "Mark as ready").getByRole(AriaRole.BUTTON).click();
 
         assertThat(heading("ready for pick-up")).isVisible();
         assertThat(page.getByText("Saved.")).isVisible();

@@ -129,6 +129,27 @@ class ConsoleOffersIT extends ConsoleTest {
     }
 
     @Test
+    void a_request_is_granted_in_the_column_of_its_wine() {
+        var wines = addWines(2, 6);
+        var customer = shop.newShopper();
+        var terms = items(wines, _ -> 6);
+        terms.put("kind", "ALLOCATION");
+        var allocation = merchant.openSale(wines.getFirst(), 6, terms);
+        openAsAdministrator("/console/allocations/" + allocation.id());
+        page.getByLabel("Paste from your spreadsheet").fill(customer.login().email() + "\t1\t1");
+        button("Save and send offers").click();
+        var cells = page.locator(".shares td.amount");
+        assertThat(cells).hasCount(2);
+        var request = "/allocation-requests/me?productId=" + wines.getLast().id();
+        customer.login().put(allocation.path() + request, Map.of("quantity", 2)).expect(200);
+
+        page.reload();
+
+        assertThat(button(cells.last(), "Grant")).isVisible();
+        assertThat(button(cells.first(), "Grant")).hasCount(0);
+    }
+
+    @Test
     void related_entries_are_excluded_and_readmitted_until_the_list_closes() {
         var wine = merchant.addWine(3);
         var household = shop.newShoppers(2);

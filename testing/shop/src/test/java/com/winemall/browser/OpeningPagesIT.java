@@ -34,7 +34,8 @@ class OpeningPagesIT extends ConsoleTest {
         assertThat(page.getByText("Only staff can see the wines")).isVisible();
 
         open("/console");
-        assertThat(step("Business details")).containsText("Still missing: phone number");
+        assertThat(step("Business details")).containsText("depends on your country");
+        assertThat(step("Age verification")).hasCount(0);
         assertThat(step("Payments")).containsText("Stripe rejected the API key");
         assertThat(step("Invoices")).containsText("Invoices are standard in your country");
         assertThat(step("Add wines")).containsText("Done");
@@ -51,6 +52,11 @@ class OpeningPagesIT extends ConsoleTest {
         isWebhookReceived = true;
         button("Retest payment provider").click();
         assertThat(step("Payments")).containsText("Done");
+
+        gapsOfNewShop = List.of("SELLER", "TRIAL_ORDER");
+        assertThat(step("Business details")).containsText("Still missing: phone number");
+        assertThat(step("Country and currency")).containsText("Languages: Korean, English.");
+        assertThat(step("Age verification")).isVisible();
 
         gapsOfNewShop = List.of("TRIAL_ORDER");
         invoicing = "OFF";
@@ -72,6 +78,26 @@ class OpeningPagesIT extends ConsoleTest {
         open("/console/opening");
         assertThat(step("Test order")).containsText("no further test order is needed");
         assertThat(link("View order")).hasCount(0);
+    }
+
+    @Test
+    void the_error_of_a_failed_test_email_is_folded_away() {
+        var error = "ConnectException: Connection refused";
+        alter(
+                "/api/opening/email",
+                test ->
+                        ((ObjectNode) test)
+                                .put("provider", "SMTP")
+                                .putObject("last")
+                                .put("status", "FAILED")
+                                .put("lastError", error));
+
+        openAsAdministrator("/console/opening");
+
+        assertThat(step("Email")).containsText("The test email could not be sent. Check");
+        assertThat(page.getByText(error)).isHidden();
+        page.getByText("Technical details").click();
+        assertThat(page.getByText(error)).isVisible();
     }
 
     @Test

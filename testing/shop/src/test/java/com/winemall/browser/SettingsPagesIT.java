@@ -148,6 +148,29 @@ class SettingsPagesIT extends ConsoleTest {
     }
 
     @Test
+    void saved_zones_are_folded_until_one_is_edited_or_invalid() {
+        restoreAfterTest("delivery");
+        openAsAdministrator("/console/settings/delivery");
+        var delivery = section("Delivery");
+        addZone(delivery, "Mainland", "");
+        addZone(delivery, "Jeju", "63");
+        var name = addZone(delivery, "Ulleung", "402").getByLabel("Zone name");
+        save(delivery);
+
+        var summary = delivery.locator("summary").last();
+        assertThat(summary).hasText("Zone 3 Ulleung (South Korea, 402; 6,000 won)");
+        assertThat(name).isHidden();
+        assertThat(delivery.boundingBox().height).isLessThan(900);
+
+        summary.click();
+        name.clear();
+        summary.click();
+        assertThat(summary).hasText("Zone 3");
+        button(delivery, "Save").click();
+        assertThat(name).isFocused();
+    }
+
+    @Test
     void a_zone_gets_a_rate_of_vat_or_is_an_export_unless_it_has_the_own_country() {
         restoreAfterTest("delivery");
         openAsAdministrator("/console/settings/delivery");
