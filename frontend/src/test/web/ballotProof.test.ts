@@ -397,10 +397,10 @@ test("the page is green only for the reader's own lot, if that takes part", asyn
 test("a check without a receipt says first that it passed, and then what it left out", async () => {
   const page = await check(publish({ round: {} }), "");
 
-  const box = page.querySelector("[role=status] .notice");
+  const box = page.querySelector("[role=status] .notice")!;
   expect([...box.classList]).toEqual(["notice", "stack"]);
-  expect(box.firstChild.textContent).toBe("The check passed.");
-  expect(box.lastChild.textContent).toContain("Your entry was not checked");
+  expect(box.firstChild!.textContent).toBe("The check passed.");
+  expect(box.lastChild!.textContent).toContain("Your entry was not checked");
 });
 
 test("page and script show what was written off before the list closed", async () => {
