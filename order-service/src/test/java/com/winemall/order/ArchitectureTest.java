@@ -9,6 +9,7 @@ import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.Wi
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
@@ -19,6 +20,8 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.pool.Wave;
 import com.winemall.order.orders.OrderChangeService;
@@ -167,6 +170,27 @@ class ArchitectureTest {
                                                     OfferedMethod.class,
                                                     Wave.class,
                                                     Wave.Holdback.class)));
+
+    @ArchTest
+    static final ArchRule THE_RULES_OF_SALES_FORM_NO_CYCLE =
+            slices().assignedFrom(new SaleRuleSlices()).should().beFreeOfCycles();
+
+    /// Each rule class is a slice. `AdmissionRules` is left out, because it names the classes that
+    /// it permits.
+    private static final class SaleRuleSlices implements SliceAssignment {
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+            return type.getName().matches(".*sales\\.core\\.rules\\.\\w+Rules")
+                            && !type.isInterface()
+                    ? SliceIdentifier.of(type.getSimpleName())
+                    : SliceIdentifier.ignore();
+        }
+
+        @Override
+        public String getDescription() {
+            return "the rule classes of sales";
+        }
+    }
 
     @ArchTest
     static final ArchRule ONLY_THE_CHANGE_SERVICE_WRITES_ORDERS =

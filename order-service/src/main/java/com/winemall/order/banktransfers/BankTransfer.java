@@ -3,6 +3,7 @@ package com.winemall.order.banktransfers;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.order.Order;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param secondText what a later file says about this transfer, if that leads to an order and the
 ///   first text does not
 /// @param part set if the row is one order's share of a transfer that pays several
+@RecordBuilder
 record BankTransfer(
         UUID id,
         StatementLine line,
@@ -31,7 +33,8 @@ record BankTransfer(
         Upload upload,
         @Nullable Decision decision,
         @Nullable SecondText secondText,
-        @Nullable Part part) {
+        @Nullable Part part)
+        implements BankTransferBuilder.With {
 
     /// Creates an open, whole transfer with one text.
     static BankTransfer uploaded(
@@ -121,32 +124,26 @@ record BankTransfer(
 
     /// Returns this debit as the payout of a refund, which needs no decision by staff.
     BankTransfer asRefund() {
-        return new BankTransfer(
-                id,
-                line,
-                textHash,
-                orderNumbers,
-                NotCountedReason.REFUND,
-                match,
-                customerId,
-                upload,
-                new Decision(upload.by(), upload.at(), null),
-                secondText,
-                part);
+        return with().notCountedReason(NotCountedReason.REFUND)
+                .decision(new Decision(upload.by(), upload.at(), null))
+                .build();
     }
 
     BankTransfer recorded(Order order, MatchedBy matchedBy, Decision by) {
-        return with(new Match(order.id(), matchedBy), order.customerId(), by);
+        return with().match(new Match(order.id(), matchedBy))
+                .customerId(order.customerId())
+                .decision(by)
+                .build();
     }
 
     /// @param by the dismissal, or null to reopen the transfer
     BankTransfer dismissed(@Nullable Decision by) {
-        return with(match, customerId, by);
+        return withDecision(by);
     }
 
     /// The match has proved wrong, so a colleague must not find it ready to be confirmed again.
-    BankTransfer withdrawn() {
-        return with(null, customerId, null);
+    BankTransfer unmatched() {
+        return with().match(null).decision(null).build();
     }
 
     /// Returns this transfer with its details from another file. Its text never changes.
@@ -154,7 +151,7 @@ record BankTransfer(
     /// @param isOnShopAccount whether that file names the account that the settings have now
     BankTransfer mergedWith(BankTransfer duplicate, boolean isOnShopAccount) {
         if (isLessSpecificThan(duplicate)) {
-            return withSecondText(duplicate);
+            return supplementedBy(duplicate);
         }
         boolean isFreed = notCountedReason == NotCountedReason.OTHER_ACCOUNT && isOnShopAccount;
         boolean hasSameText =
@@ -165,42 +162,29 @@ record BankTransfer(
                 orderNumbers.equals(duplicate.orderNumbers)
                         && duplicate.notCountedReason == null
                         && (!orderNumbers.isEmpty() || hasSameText);
-        return new BankTransfer(
-                id,
-                line.completedBy(duplicate.line),
-                textHash,
-                orderNumbers,
-                isFreed ? duplicate.notCountedReason : notCountedReason,
-                match,
-                customerId,
-                isFreed ? duplicate.upload : isVouchedFor ? upload.and(duplicate.upload) : upload,
-                decision,
-                secondText,
-                part);
+        var merged = with().line(line.completedBy(duplicate.line));
+        return isFreed
+                ? merged.notCountedReason(duplicate.notCountedReason)
+                        .upload(duplicate.upload)
+                        .build()
+                : merged.upload(isVouchedFor ? upload.and(duplicate.upload) : upload).build();
     }
 
     /// Only the payer and the amount link the two lines, so the later one's order is a proposal. It
     /// replaces no earlier match, and only the later uploader vouches for it.
-    private BankTransfer withSecondText(BankTransfer duplicate) {
-        var proposal = match == null ? duplicate.match : null;
-        return new BankTransfer(
-                id,
-                line,
-                textHash,
-                duplicate.orderNumbers,
-                null,
-                proposal == null ? match : new Match(proposal.orderId(), MatchedBy.NAME_AND_AMOUNT),
-                proposal == null ? customerId : duplicate.customerId,
-                proposal == null
-                        ? upload
-                        : new Upload(upload.by(), upload.at(), duplicate.upload.onlyBy()),
-                null,
-                new SecondText(duplicate.line.allText().strip(), duplicate.upload.by()),
-                part);
+    private BankTransfer supplementedBy(BankTransfer duplicate) {
+        var text = new SecondText(duplicate.line.allText().strip(), duplicate.upload.by());
+        var next = with().orderNumbers(duplicate.orderNumbers).secondText(text);
+        if (match == null && duplicate.match != null) {
+            next.match(new Match(duplicate.match.orderId(), MatchedBy.NAME_AND_AMOUNT))
+                    .customerId(duplicate.customerId)
+                    .upload(new Upload(upload.by(), upload.at(), duplicate.upload.onlyBy()));
+        }
+        return next.build();
     }
 
     /// Returns whether this open transfer names no order, and the later line leads to one. A mere
-    /// proposal needs a new text, and never replaces another or brings a withdrawn one back.
+    /// proposal needs a new text, and never replaces another or brings a dropped one back.
     private boolean isLessSpecificThan(BankTransfer duplicate) {
         if (decision != null || notCountedReason != null || duplicate.notCountedReason != null) {
             return false;
@@ -209,22 +193,6 @@ record BankTransfer(
         return orderNumbers.isEmpty()
                 && !textHash.equals(duplicate.textHash)
                 && (!duplicate.orderNumbers.isEmpty() || isFirstProposal);
-    }
-
-    private BankTransfer with(
-            @Nullable Match nextMatch, @Nullable CustomerId customer, @Nullable Decision next) {
-        return new BankTransfer(
-                id,
-                line,
-                textHash,
-                orderNumbers,
-                notCountedReason,
-                nextMatch,
-                customer,
-                upload,
-                next,
-                secondText,
-                part);
     }
 
     record Match(OrderId orderId, MatchedBy by) {}

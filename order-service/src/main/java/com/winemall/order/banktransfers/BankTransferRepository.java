@@ -1,15 +1,11 @@
 package com.winemall.order.banktransfers;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTable.column;
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.banktransfers.BankTransfer.Decision;
 import com.winemall.order.banktransfers.BankTransfer.Match;
-import com.winemall.order.banktransfers.BankTransfer.MatchedBy;
-import com.winemall.order.banktransfers.BankTransfer.NotCountedReason;
 import com.winemall.order.banktransfers.BankTransfer.Part;
 import com.winemall.order.banktransfers.BankTransfer.SecondText;
 import com.winemall.order.banktransfers.BankTransfer.State;
@@ -19,17 +15,12 @@ import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlTable;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -44,52 +35,23 @@ class BankTransferRepository implements RetentionPolicyProvider {
     private static final Duration RETENTION = Duration.ofDays(DEDUPLICATION_DAYS + 2);
 
     private static final SqlTable<BankTransfer> TABLE =
-            new SqlTable<>(
-                    "bank_transfer",
-                    "id",
-                    List.of(
-                            column("id", "uuid", BankTransfer::id),
-                            column("booked_on", "date", it -> it.line().bookedOn()),
-                            column("booked_at", "time", it -> it.line().bookedAt()),
-                            column("amount", "bigint", it -> it.line().amount()),
-                            column("currency", "text", it -> it.line().currency()),
-                            column("payer", "text", it -> it.line().payer()),
-                            column("remittance", "text", it -> it.line().remittance()),
-                            column("text_hash", "text", BankTransfer::textHash),
-                            column("bank_reference", "text", it -> it.line().bankReference()),
-                            column("order_numbers", "text", BankTransfer::orderNumbers),
-                            column("not_counted_reason", "text", BankTransfer::notCountedReason),
-                            column("state", "text", BankTransfer::state),
-                            column("order_id", "uuid", it -> part(it.match(), Match::orderId)),
-                            column("matched_by", "text", it -> part(it.match(), Match::by)),
-                            column("customer_id", "uuid", BankTransfer::customerId),
-                            column(
-                                    "second_text",
-                                    "text",
-                                    it -> part(it.secondText(), SecondText::text)),
-                            column(
-                                    "second_uploaded_by",
-                                    "text",
-                                    it -> part(it.secondText(), SecondText::uploadedBy)),
-                            column("first_part_id", "uuid", it -> part(it.part(), Part::firstId)),
-                            column(
-                                    "whole_amount",
-                                    "bigint",
-                                    it -> part(it.part(), Part::wholeAmount)),
-                            column("uploaded_by", "text", it -> it.upload().by()),
-                            column("uploaded_at", "timestamptz", it -> it.upload().at()),
-                            column("only_uploader", "uuid", it -> it.upload().onlyBy()),
-                            column(
-                                    "entry_id",
-                                    "uuid",
-                                    it -> part(it.decision(), Decision::entryId)),
-                            column("decided_by", "text", it -> part(it.decision(), Decision::by)),
-                            column(
-                                    "decided_at",
-                                    "timestamptz",
-                                    it -> part(it.decision(), Decision::at))));
-
-    private static final String SELECT = "select " + TABLE.names() + " from bank_transfer ";
+            SqlTable.of(
+                            "bank_transfer",
+                            "id",
+                            RecordMapper.of(BankTransfer.class)
+                                    .flatten(StatementLine.class, Match.class, Upload.class)
+                                    .flatten(Decision.class, SecondText.class, Part.class)
+                                    .rename("match.by", "matched_by")
+                                    .rename("upload.by", "uploaded_by")
+                                    .rename("upload.at", "uploaded_at")
+                                    .rename("upload.onlyBy", "only_uploader")
+                                    .rename("decision.by", "decided_by")
+                                    .rename("decision.at", "decided_at")
+                                    .rename("secondText.text", "second_text")
+                                    .rename("secondText.uploadedBy", "second_uploaded_by")
+                                    .rename("part.firstId", "first_part_id"))
+                    .derive("currency", "text", it -> it.line().currency())
+                    .derive("state", "text", BankTransfer::state);
 
     /// The order in which open transfers are listed and recorded. A mere proposal comes after the
     /// transfers that name their order, so that it is the one which is then too much.
@@ -162,14 +124,14 @@ class BankTransferRepository implements RetentionPolicyProvider {
     /// first.
     List<BankTransfer> page(Set<State> states, long offset, int size) {
         return jdbc.sql(
-                        SELECT
+                        TABLE.select()
                                 + "where state = any(:states::text[]) order by decided_at desc,"
                                 + PROCESSING_ORDER
                                 + " offset :offset limit :size")
                 .param("states", texts(states, it -> it))
                 .param("offset", offset)
                 .param("size", size)
-                .query(BankTransferRepository::transfer)
+                .query(TABLE)
                 .list();
     }
 
@@ -181,9 +143,9 @@ class BankTransferRepository implements RetentionPolicyProvider {
     }
 
     private List<BankTransfer> where(String condition, Collection<?> values) {
-        return jdbc.sql(SELECT + "where " + condition + " order by" + PROCESSING_ORDER)
+        return jdbc.sql(TABLE.select() + "where " + condition + " order by" + PROCESSING_ORDER)
                 .param("values", texts(values, it -> it))
-                .query(BankTransferRepository::transfer)
+                .query(TABLE)
                 .list();
     }
 
@@ -220,49 +182,5 @@ class BankTransferRepository implements RetentionPolicyProvider {
                                 """)
                         .param("left", texts(former, it -> it))
                         .update();
-    }
-
-    private static <T> @Nullable Object part(
-            @Nullable T whole, Function<T, @Nullable Object> part) {
-        return whole == null ? null : part.apply(whole);
-    }
-
-    private static BankTransfer transfer(ResultSet row, int number) throws SQLException {
-        var order = row.getObject("order_id", UUID.class);
-        var notCountedReason = row.getString("not_counted_reason");
-        var decidedBy = row.getString("decided_by");
-        var secondText = row.getString("second_text");
-        var firstPart = row.getObject("first_part_id", UUID.class);
-        return new BankTransfer(
-                row.getObject("id", UUID.class),
-                RecordMapper.read(row, StatementLine.class),
-                row.getString("text_hash"),
-                row.getString("order_numbers"),
-                notCountedReason == null ? null : NotCountedReason.valueOf(notCountedReason),
-                order == null
-                        ? null
-                        : new Match(
-                                new OrderId(order), MatchedBy.valueOf(row.getString("matched_by"))),
-                user(row, "customer_id"),
-                new Upload(
-                        row.getString("uploaded_by"),
-                        instant(row, "uploaded_at"),
-                        user(row, "only_uploader")),
-                decidedBy == null
-                        ? null
-                        : new Decision(
-                                decidedBy,
-                                instant(row, "decided_at"),
-                                row.getObject("entry_id", UUID.class)),
-                secondText == null
-                        ? null
-                        : new SecondText(secondText, row.getString("second_uploaded_by")),
-                firstPart == null ? null : new Part(firstPart, row.getLong("whole_amount")));
-    }
-
-    private static @Nullable CustomerId user(ResultSet row, String column) throws SQLException {
-        return Optional.ofNullable(row.getObject(column, UUID.class))
-                .map(CustomerId::new)
-                .orElse(null);
     }
 }

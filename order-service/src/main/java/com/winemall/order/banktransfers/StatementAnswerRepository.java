@@ -3,9 +3,10 @@ package com.winemall.order.banktransfers;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.order.banktransfers.StatementQuestion.Meaning;
-import java.util.HashMap;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -21,14 +22,15 @@ class StatementAnswerRepository {
 
     /// Returns the answers by question ID.
     Map<String, Meaning> of(String titlesHash) {
-        Map<String, Meaning> answers = new HashMap<>();
-        jdbc.sql("select question, answer from bank_statement_answer where titles_hash = :titles")
+        record Row(String question, Meaning answer) {}
+        return jdbc
+                .sql(
+                        "select question, answer from bank_statement_answer where titles_hash = :titles")
                 .param("titles", titlesHash)
-                .query(row -> {
-                    answers.put(
-                            row.getString("question"), Meaning.valueOf(row.getString("answer")));
-                });
-        return answers;
+                .query(RecordMapper.of(Row.class))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Row::question, Row::answer));
     }
 
     void store(String titlesHash, List<StatementQuestion> answered) {

@@ -3,6 +3,7 @@ package com.winemall.order.banktransfers;
 import com.winemall.contracts.Alphanumerics;
 import com.winemall.contracts.TransferReference;
 import com.winemall.starter.secret.Sha256;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.Currency;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param payer the payer's name, or a debit's recipient; empty if the statement has none
 /// @param remittance the reference and all other texts of the transfer
 /// @param bankReference what the bank calls this booking, if the statement has it
+@RecordBuilder
 record StatementLine(
         LocalDate bookedOn,
         @Nullable LocalTime bookedAt,
@@ -27,7 +29,8 @@ record StatementLine(
         Currency currency,
         String payer,
         String remittance,
-        @Nullable String bankReference) {
+        @Nullable String bankReference)
+        implements StatementLineBuilder.With {
 
     private static final int NAME_LENGTH_MAX = 140;
     private static final int TEXT_LENGTH_MAX = 500;
@@ -53,19 +56,9 @@ record StatementLine(
 
     /// Takes the booking time and the bank's reference from another file, where this line has none.
     StatementLine completedBy(StatementLine other) {
-        return new StatementLine(
-                bookedOn,
-                bookedAt == null ? other.bookedAt : bookedAt,
-                amount,
-                currency,
-                payer,
-                remittance,
-                bankReference == null ? other.bankReference : bankReference);
-    }
-
-    StatementLine withAmount(long part) {
-        return new StatementLine(
-                bookedOn, bookedAt, part, currency, payer, remittance, bankReference);
+        return with().bookedAt(bookedAt == null ? other.bookedAt : bookedAt)
+                .bankReference(bankReference == null ? other.bankReference : bankReference)
+                .build();
     }
 
     /// Adds the valid references of a longer text that this line lacks. They come first, so that
@@ -77,14 +70,7 @@ record StatementLine(
         }
         var references =
                 all.stream().map(TransferReference::formatted).collect(Collectors.joining(" "));
-        return new StatementLine(
-                bookedOn,
-                bookedAt,
-                amount,
-                currency,
-                payer,
-                references + " " + remittance,
-                bankReference);
+        return withRemittance(references + " " + remittance);
     }
 
     String textHash() {

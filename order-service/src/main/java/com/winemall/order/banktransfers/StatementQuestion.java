@@ -1,5 +1,6 @@
 package com.winemall.order.banktransfers;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param options the allowed answers. `CREDIT` is money received, and `BOOKED` leaves the
 ///   direction to the rest of the row. A row with any other answer is never a payment. `SKIP` is
 ///   for balances, totals and failed transactions
+@RecordBuilder
 record StatementQuestion(
         String id,
         Subject subject,
@@ -25,19 +27,12 @@ record StatementQuestion(
         int rows,
         boolean required,
         @Nullable Meaning answer,
-        List<Meaning> options) {
+        List<Meaning> options)
+        implements StatementQuestionBuilder.With {
 
     /// Combines the same question of two rows.
     StatementQuestion and(StatementQuestion other) {
-        return new StatementQuestion(
-                id,
-                subject,
-                column,
-                value,
-                rows + other.rows,
-                required || other.required,
-                answer,
-                options);
+        return with().rows(rows + other.rows).required(required || other.required).build();
     }
 
     enum Subject {

@@ -33,7 +33,7 @@ class WithdrawnEntryListener implements OrderBatchListener {
         if (!entries.isEmpty()) {
             transfers.lock();
             transfers.store(
-                    transfers.withEntries(entries).stream().map(BankTransfer::withdrawn).toList());
+                    transfers.withEntries(entries).stream().map(BankTransfer::unmatched).toList());
         }
     }
 }

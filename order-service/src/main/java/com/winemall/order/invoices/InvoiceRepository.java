@@ -130,17 +130,15 @@ class InvoiceRepository {
     ///
     /// @param among the order IDs to include, or null for all orders
     Map<OrderId, Long> sums(@Nullable Set<OrderId> among) {
+        record Row(OrderId orderId, long total) {}
         return inMode(
                         "select order_id, sum(total) as total from invoice where test = :test %s group by order_id"
                                 .formatted(among == null ? "" : "and order_id = any(:ids::uuid[])"))
                 .param("ids", among == null ? null : texts(among, OrderId::value))
-                .query((row, _) ->
-                        Map.entry(
-                                new OrderId(row.getObject("order_id", UUID.class)),
-                                row.getLong("total")))
+                .query(RecordMapper.of(Row.class))
                 .list()
                 .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+                .collect(Collectors.toMap(Row::orderId, Row::total));
     }
 
     Optional<InvoiceView> find(UUID id) {

@@ -12,7 +12,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Supplier;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -125,7 +124,7 @@ class InvoiceTaskRepository {
 
     Set<OrderId> orders() {
         return inMode("select order_id from invoice_task where test = :test")
-                .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))
+                .query(RecordMapper.of(OrderId.class).rename("value", "order_id"))
                 .set();
     }
 

@@ -74,7 +74,7 @@ class BankTransferTest {
         var proposedAgain = transfer("merci", MatchedBy.NAME_AND_AMOUNT);
 
         assertThat(dismissed.mergedWith(named, true)).isEqualTo(dismissed);
-        assertThat(proposed.withdrawn().mergedWith(proposedAgain, true).match()).isNull();
+        assertThat(proposed.unmatched().mergedWith(proposedAgain, true).match()).isNull();
     }
 
     /// Each transfer has an order, a customer and an uploader of its own.

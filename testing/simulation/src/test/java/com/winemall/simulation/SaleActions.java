@@ -217,7 +217,7 @@ final class SaleActions {
     private static void leaveBallot(ActionContext context, SimulatedSale sale, Customer customer) {
         if (sale.entryRules().checkOpen().isEmpty()
                 && context.shop().requestedInBallot.remove(customer) != null) {
-            sale.ballot.withdraw(Set.of(customer.id()));
+            sale.ballot.cancelEntries(Set.of(customer.id()));
             context.log("%s leaves the ballot.", customer);
         }
     }

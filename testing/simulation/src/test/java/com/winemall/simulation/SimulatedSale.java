@@ -131,7 +131,7 @@ final class SimulatedSale implements SimulatedService {
 
     Following withdrawFromBallot(CustomerId customer) {
         if (entryRules().checkOpen().isEmpty()) {
-            ballot.withdraw(Set.of(customer));
+            ballot.cancelEntries(Set.of(customer));
             observer.run();
         }
         return Following.nothing();

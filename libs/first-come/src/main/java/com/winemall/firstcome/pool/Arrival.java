@@ -1,5 +1,6 @@
 package com.winemall.firstcome.pool;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param ticket the entry queue ticket, if any
 /// @param at when the request reached the gateway; null for the current time
 /// @param lotteryWindow how long before an opening arrivals take part in its [Lottery]
+@RecordBuilder
 public record Arrival(
         UUID person,
         UUID reference,
@@ -28,7 +30,8 @@ public record Arrival(
         boolean acceptsFewer,
         @Nullable String ticket,
         @Nullable Instant at,
-        Duration lotteryWindow) {
+        Duration lotteryWindow)
+        implements ArrivalBuilder.With {
 
     /// An arrival at a pool with one item.
     public Arrival(
@@ -51,11 +54,6 @@ public record Arrival(
                 ticket,
                 at,
                 lotteryWindow);
-    }
-
-    public Arrival withReference(UUID other) {
-        return new Arrival(
-                person, other, request, lines, minimum, acceptsFewer, ticket, at, lotteryWindow);
     }
 
     /// An arrival with no idempotency key, ticket or wave.

@@ -1,5 +1,6 @@
 package com.winemall.firstcome.pool;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// A row of `pool`.
 ///
 /// @param items the items, ordered by position
+@RecordBuilder
 public record PoolRow(
         UUID poolId,
         List<ItemRow> items,
@@ -18,7 +20,8 @@ public record PoolRow(
         @Nullable Instant closesAt,
         PoolState state,
         @Nullable String pauseReason,
-        int epoch) {
+        int epoch)
+        implements PoolRowBuilder.With {
 
     public Optional<ItemRow> item(int position) {
         return items.stream().filter(it -> it.position() == position).findAny();

@@ -5,7 +5,6 @@ import static com.winemall.starter.database.jdbc.SqlArrays.ints;
 import static com.winemall.starter.database.jdbc.SqlArrays.longs;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.instant;
-import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionRow;
@@ -14,8 +13,6 @@ import com.winemall.firstcome.pool.ItemKey;
 import com.winemall.firstcome.pool.PoolSequences;
 import com.winemall.firstcome.pool.UnsyncedEnd;
 import com.winemall.starter.database.jdbc.RecordMapper;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,6 +39,12 @@ public class JdbcAdmissionRepository {
     private static final String UNSYNCED_UNITS =
             "case when state in ('RELEASED', 'REJECTED') then quantity else released_units end - synced_released_units";
 
+    private static final RecordMapper<Admission> ADMISSION = RecordMapper.of(Admission.class);
+    private static final RecordMapper<AdmissionRow> ROW =
+            RecordMapper.of(AdmissionRow.class).flatten(Admission.class);
+    private static final RecordMapper<UnsyncedEnd> END =
+            RecordMapper.of(UnsyncedEnd.class).rename("epoch", "unsynced_epoch");
+
     private final JdbcClient jdbc;
 
     JdbcAdmissionRepository(JdbcClient jdbc) {
@@ -67,7 +70,7 @@ public class JdbcAdmissionRepository {
                 .param("pools", texts(admissions, Admission::poolId))
                 .param("tickets", longs(admissions, Admission::ticket))
                 .param("people", texts(admissions, Admission::person))
-                .query(JdbcAdmissionRepository::readRow)
+                .query(ROW)
                 .list();
     }
 
@@ -142,7 +145,7 @@ public class JdbcAdmissionRepository {
                 .param("to", to.name())
                 .param("code", code)
                 .param("now", now.toString())
-                .query(JdbcAdmissionRepository::readEnd)
+                .query(END)
                 .list();
     }
 
@@ -175,7 +178,8 @@ public class JdbcAdmissionRepository {
                 .param("items", texts(lines, Line::itemId))
                 .param("kept", ints(lines, Line::units))
                 .query(row -> {
-                    units.merge(readItem(row), row.getLong("units"), Long::sum);
+                    units.merge(
+                            RecordMapper.read(row, ItemKey.class), row.getLong("units"), Long::sum);
                 });
         return units;
     }
@@ -193,7 +197,7 @@ public class JdbcAdmissionRepository {
                         """)
                 .param("id", poolId)
                 .param("now", now.toString())
-                .query(JdbcAdmissionRepository::readAdmission)
+                .query(ADMISSION)
                 .list();
     }
 
@@ -218,7 +222,7 @@ public class JdbcAdmissionRepository {
     public List<Admission> ofReference(UUID reference) {
         return jdbc.sql(COLUMNS + "where reference = :reference order by item")
                 .param("reference", reference)
-                .query(JdbcAdmissionRepository::readAdmission)
+                .query(ADMISSION)
                 .list();
     }
 
@@ -250,7 +254,7 @@ public class JdbcAdmissionRepository {
                 .param("id", poolId)
                 .param("person", person)
                 .param("item", item)
-                .query(JdbcAdmissionRepository::readRow)
+                .query(ROW)
                 .optional();
     }
 
@@ -266,7 +270,7 @@ public class JdbcAdmissionRepository {
                 .param("id", poolId)
                 .param("after", after)
                 .param("limit", limit)
-                .query(JdbcAdmissionRepository::readAdmission)
+                .query(ADMISSION)
                 .list();
     }
 
@@ -282,7 +286,7 @@ public class JdbcAdmissionRepository {
                 .param("id", poolId)
                 .param("after", after)
                 .param("limit", limit)
-                .query(JdbcAdmissionRepository::readRow)
+                .query(ROW)
                 .list();
     }
 
@@ -324,7 +328,7 @@ public class JdbcAdmissionRepository {
                         """)
                 .param("id", poolId)
                 .param("limit", limit)
-                .query(JdbcAdmissionRepository::readEnd)
+                .query(END)
                 .list();
     }
 
@@ -391,7 +395,9 @@ public class JdbcAdmissionRepository {
                                 .formatted(UNSYNCED_UNITS))
                 .param("ids", texts(poolIds, id -> id))
                 .query(row -> {
-                    sums.put(readItem(row), RecordMapper.read(row, Sums.class));
+                    sums.put(
+                            RecordMapper.read(row, ItemKey.class),
+                            RecordMapper.read(row, Sums.class));
                 });
         return sums;
     }
@@ -408,46 +414,6 @@ public class JdbcAdmissionRepository {
                 .param("item", item)
                 .query(Long.class)
                 .single();
-    }
-
-    private static ItemKey readItem(ResultSet row) throws SQLException {
-        return new ItemKey(row.getObject("pool_id", UUID.class), row.getInt("item"));
-    }
-
-    private static Admission readAdmission(ResultSet row, int number) throws SQLException {
-        return new Admission(
-                row.getObject("pool_id", UUID.class),
-                row.getInt("item"),
-                row.getLong("ticket"),
-                row.getObject("person", UUID.class),
-                row.getObject("reference", UUID.class),
-                row.getString("request"),
-                row.getInt("quantity"),
-                row.getInt("up_to"),
-                row.getObject("number", Long.class),
-                instant(row, "arrived_at"),
-                instantOrNull(row, "admitted_at"));
-    }
-
-    private static AdmissionRow readRow(ResultSet row, int number) throws SQLException {
-        return new AdmissionRow(
-                readAdmission(row, number),
-                AdmissionState.valueOf(row.getString("state")),
-                row.getString("code"),
-                row.getInt("released_units"));
-    }
-
-    private static UnsyncedEnd readEnd(ResultSet row, int number) throws SQLException {
-        return new UnsyncedEnd(
-                row.getObject("pool_id", UUID.class),
-                row.getInt("item"),
-                row.getLong("ticket"),
-                row.getObject("person", UUID.class),
-                row.getInt("quantity"),
-                row.getInt("released_units"),
-                AdmissionState.valueOf(row.getString("state")),
-                row.getString("code"),
-                row.getInt("unsynced_epoch"));
     }
 
     /// @param unsynced the released units that Redis still counts as held or sold

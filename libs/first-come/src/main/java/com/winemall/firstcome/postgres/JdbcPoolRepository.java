@@ -2,8 +2,6 @@ package com.winemall.firstcome.postgres;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.longs;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
-import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.firstcome.pool.CountPerSecond;
@@ -13,8 +11,6 @@ import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.starter.database.jdbc.RecordMapper;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,6 +24,11 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The tables `pool`, `pool_item`, `pool_second` and `pool_total`.
 public class JdbcPoolRepository {
+
+    private static final RecordMapper<PoolRow> POOL =
+            RecordMapper.of(PoolRow.class).nullFor("items", List.of());
+    private static final RecordMapper<ItemRow> ITEM =
+            RecordMapper.of(ItemRow.class).rename("position", "item").rename("state", "item_state");
 
     private final JdbcClient jdbc;
 
@@ -107,7 +108,7 @@ public class JdbcPoolRepository {
         jdbc.sql(
                         """
                         select pool_id, has_waitlist, rate, opens_at, closes_at, pool.state, pause_reason,
-                               epoch, item_id, item, quantity, taken, per_person,
+                               epoch, null as items, item_id, item, quantity, taken, per_person,
                                coalesce(nullif(pool_item.state, 'OPEN'), pool.state) as item_state,
                                item = max(item) over (partition by pool_id) as is_last
                         from pool join pool_item using (pool_id)
@@ -117,9 +118,9 @@ public class JdbcPoolRepository {
                                 .formatted(condition))
                 .param("ids", texts(ids, id -> id))
                 .query(row -> {
-                    items.add(readItem(row));
+                    items.add(ITEM.mapRow(row, 0));
                     if (row.getBoolean("is_last")) {
-                        pools.add(read(row, List.copyOf(items)));
+                        pools.add(POOL.mapRow(row, 0).withItems(List.copyOf(items)));
                         items.clear();
                     }
                 });
@@ -295,13 +296,14 @@ public class JdbcPoolRepository {
 
     /// Returns the sums of the counters that [#sumUpCounts] has deleted, by their code.
     public Map<String, Long> earlierTotals(UUID poolId) {
+        record Row(String code, long count) {}
         return jdbc
                 .sql("select code, count from pool_total where pool_id = :id")
                 .param("id", poolId)
-                .query((row, _) -> Map.entry(row.getString("code"), row.getLong("count")))
+                .query(RecordMapper.of(Row.class))
                 .list()
                 .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+                .collect(Collectors.toMap(Row::code, Row::count));
     }
 
     public List<CountPerSecond> counts(UUID poolId) {
@@ -309,28 +311,5 @@ public class JdbcPoolRepository {
                 .param("id", poolId)
                 .query(RecordMapper.of(CountPerSecond.class))
                 .list();
-    }
-
-    private static ItemRow readItem(ResultSet row) throws SQLException {
-        return new ItemRow(
-                row.getObject("item_id", UUID.class),
-                row.getInt("item"),
-                row.getLong("quantity"),
-                row.getLong("taken"),
-                row.getInt("per_person"),
-                PoolState.valueOf(row.getString("item_state")));
-    }
-
-    private static PoolRow read(ResultSet row, List<ItemRow> items) throws SQLException {
-        return new PoolRow(
-                row.getObject("pool_id", UUID.class),
-                items,
-                row.getBoolean("has_waitlist"),
-                row.getInt("rate"),
-                instant(row, "opens_at"),
-                instantOrNull(row, "closes_at"),
-                PoolState.valueOf(row.getString("state")),
-                row.getString("pause_reason"),
-                row.getInt("epoch"));
     }
 }

@@ -3,6 +3,7 @@ package com.winemall.firstcome.postgres;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.firstcome.pool.Lottery;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.UUID;
@@ -56,7 +57,7 @@ public class LotteryRepository {
     private Optional<Lottery> read(UUID poolId) {
         return jdbc.sql("select secret from lottery where pool_id = :id")
                 .param("id", poolId)
-                .query((row, _) -> new Lottery(row.getString("secret")))
+                .query(RecordMapper.of(Lottery.class))
                 .optional();
     }
 }

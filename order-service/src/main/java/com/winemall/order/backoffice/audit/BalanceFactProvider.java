@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -132,7 +131,7 @@ class BalanceFactProvider implements ComputedFacts {
         all.addAll(
                 jdbc.sql(IN_SAME_BOXES)
                         .param("ids", texts(ids, OrderId::value))
-                        .query((row, _) -> new OrderId(row.getObject("id", UUID.class)))
+                        .query(RecordMapper.of(OrderId.class).rename("value", "id"))
                         .list());
         return orders.findAll(all).stream().collect(Collectors.toMap(Order::id, it -> it));
     }

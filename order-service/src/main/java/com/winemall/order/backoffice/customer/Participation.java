@@ -2,6 +2,7 @@ package com.winemall.order.backoffice.customer;
 
 import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.web.OrderView;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param share the customer's share; allocations only
 /// @param requested the units requested beyond the purchase limit or share
 /// @param granted the requested units that were granted; their orders are included in `orders`
+@RecordBuilder
 record Participation(
         SaleId saleId,
         String name,
@@ -32,7 +34,8 @@ record Participation(
         List<OrderView> orders,
         @Nullable OfferedShare share,
         int requested,
-        int granted) {
+        int granted)
+        implements ParticipationBuilder.With {
 
     /// An entry attempt that did not result in an order.
     ///

@@ -1,7 +1,5 @@
 package com.winemall.order.backoffice.customer;
 
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
-import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
@@ -10,18 +8,13 @@ import static java.util.stream.Collectors.toMap;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.SaleId;
 import com.winemall.order.backoffice.customer.Participation.Attempt;
 import com.winemall.order.backoffice.customer.Participation.OfferedShare;
-import com.winemall.order.backoffice.customer.Participation.Result;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.web.OrderView;
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +26,14 @@ import org.springframework.stereotype.Repository;
 /// Gathers what the tables of sales have about one customer. The wines of an offer are added up.
 @Repository
 class ParticipationRepository {
+
+    private static final RecordMapper<Participation> ROW =
+            RecordMapper.of(Participation.class)
+                    .flatten(OfferedShare.class)
+                    .rename("saleId", "id")
+                    .rename("share.quantity", "share")
+                    .nullFor("attempts", List.of())
+                    .nullFor("orders", List.of());
 
     private final JdbcClient jdbc;
     private final OrderRepository orders;
@@ -50,12 +51,13 @@ class ParticipationRepository {
     List<Participation> of(CustomerId customer, int max) {
         var attempts = attempts(customer);
         var ordered = orders(customer);
-        return jdbc.sql(
+        return jdbc
+                .sql(
                         """
                         with item as (
                             select offer_id, sale.quantity, opens_at, ends_at, cancellation_message,
                                    status not in ('SCHEDULED', 'ALLOTTING', 'OPEN') as is_over,
-                                   null::integer as share, false as declined, false as removed,
+                                   null::integer as share, null::boolean as declined, null::boolean as removed,
                                    allocation_request.quantity as requested, allocation_request.granted
                             from sale
                             left join allocation_request on allocation_request.sale_id = sale.id and customer_id = :customer
@@ -86,7 +88,8 @@ class ParticipationRepository {
                                     then min(item.cancellation_message) end as cancellation_message,
                                coalesce(sum(share) filter (where not removed), sum(share))::integer as share,
                                bool_or(declined) as declined, bool_and(removed) as removed,
-                               coalesce(sum(requested), 0) as requested, coalesce(sum(granted), 0) as granted
+                               coalesce(sum(requested), 0) as requested, coalesce(sum(granted), 0) as granted,
+                               null as attempts, null as orders
                         from item
                         join sale offer on offer.id = item.offer_id
                         group by offer.id
@@ -101,53 +104,35 @@ class ParticipationRepository {
                                 .toArray(String[]::new))
                 .param("now", utc(clock.instant()))
                 .param("max", max)
-                .query((row, _) -> {
-                    var id = row.getObject("id", UUID.class);
-                    return participation(
-                            row,
-                            attempts.getOrDefault(id, List.of()),
-                            ordered.getOrDefault(id, List.of()));
-                })
-                .list();
-    }
-
-    private static Participation participation(
-            ResultSet row, List<Attempt> attempts, List<OrderView> orders) throws SQLException {
-        var share = row.getObject("share", Integer.class);
-        return new Participation(
-                new SaleId(row.getObject("id", UUID.class)),
-                row.getString("name"),
-                row.getInt("quantity"),
-                instant(row, "opens_at"),
-                instant(row, "ends_at"),
-                row.getBoolean("is_over"),
-                row.getString("cancellation_message"),
-                attempts,
-                orders,
-                share == null
-                        ? null
-                        : new OfferedShare(
-                                share, row.getBoolean("declined"), row.getBoolean("removed")),
-                row.getInt("requested"),
-                row.getInt("granted"));
+                .query(ROW)
+                .list()
+                .stream()
+                .map(it ->
+                        it.with()
+                                .attempts(attempts.getOrDefault(it.saleId().value(), List.of()))
+                                .orders(ordered.getOrDefault(it.saleId().value(), List.of()))
+                                .build())
+                .toList();
     }
 
     /// Reads the customer's positions on waitlists, the rejected entries, and the lots in ballots.
     private Map<UUID, List<Attempt>> attempts(CustomerId customer) {
-        Map<UUID, List<Attempt>> attempts = new HashMap<>();
-        jdbc.sql(
+        record Row(UUID saleId, Attempt attempt) {}
+        return jdbc
+                .sql(
                         """
                         select pool_id as sale_id, arrived_at as at,
                                case when state = 'WAITLISTED' then 'WAITLISTED'
                                     when code = 'unserved' then 'NOT_SERVED'
                                     else 'LEFT'
                                end as result,
+                               case when state = 'WAITLISTED' or code = 'unserved' then
                                (select count(*)::integer + 1
                                 from admission ahead
                                 where ahead.pool_id = admission.pool_id and ahead.ticket < admission.ticket
                                   and ahead.item = admission.item and ahead.admitted_at is null
                                   and (ahead.state = 'WAITLISTED' or ahead.ended_at >= admission.ended_at)
-                               ) as position,
+                               ) end as position,
                                null::timestamptz as last_sold_at
                         from admission
                         where person = :customer and state in ('WAITLISTED', 'LEFT')
@@ -177,25 +162,16 @@ class ParticipationRepository {
                         order by at
                         """)
                 .param("customer", customer.value())
-                .query(row -> {
-                    var result = Result.valueOf(row.getString("result"));
-                    attempts.computeIfAbsent(
-                                    row.getObject("sale_id", UUID.class), _ -> new ArrayList<>())
-                            .add(
-                                    new Attempt(
-                                            result,
-                                            instant(row, "at"),
-                                            result == Result.LEFT
-                                                    ? null
-                                                    : row.getObject("position", Integer.class),
-                                            instantOrNull(row, "last_sold_at")));
-                });
-        return attempts;
+                .query(RecordMapper.of(Row.class).flatten(Attempt.class))
+                .list()
+                .stream()
+                .collect(groupingBy(Row::saleId, mapping(Row::attempt, toList())));
     }
 
     /// Groups the customer's orders by their sale. An order for an allocation request that staff
     /// granted has no `sale_id`, so its sale is taken from the request.
     private Map<UUID, List<OrderView>> orders(CustomerId customer) {
+        record Row(OrderId id, UUID saleId) {}
         var sales =
                 jdbc
                         .sql(
@@ -211,13 +187,10 @@ class ParticipationRepository {
                                 limit 100
                                 """)
                         .param("customer", customer.value())
-                        .query((row, _) ->
-                                Map.entry(
-                                        new OrderId(row.getObject("id", UUID.class)),
-                                        row.getObject("sale_id", UUID.class)))
+                        .query(RecordMapper.of(Row.class))
                         .list()
                         .stream()
-                        .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
+                        .collect(toMap(Row::id, Row::saleId));
         return orders.findAll(sales.keySet()).stream()
                 .sorted(Comparator.comparing(it -> it.placement().at()))
                 .collect(

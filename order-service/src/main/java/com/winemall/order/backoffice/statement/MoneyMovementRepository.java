@@ -194,6 +194,7 @@ public class MoneyMovementRepository {
     ///
     /// @param among the order IDs to include, or null for all orders
     public Map<OrderId, Long> sumsOfOrdersPaidSince(Instant time, @Nullable Set<OrderId> among) {
+        record Row(OrderId orderId, long booked) {}
         return select(
                         """
                         select movement.order_id, sum(movement.amount) as booked
@@ -208,13 +209,10 @@ public class MoneyMovementRepository {
                                                 : "and movement.order_id = any(:ids::uuid[])"),
                         new DateRange(time, null))
                 .param("ids", among == null ? null : texts(among, OrderId::value))
-                .query((row, _) ->
-                        Map.entry(
-                                new OrderId(row.getObject("order_id", UUID.class)),
-                                row.getLong("booked")))
+                .query(RecordMapper.of(Row.class))
                 .list()
                 .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+                .collect(Collectors.toMap(Row::orderId, Row::booked));
     }
 
     /// Returns all bookings of these orders. Those of one order have the oldest first, and a later

@@ -42,7 +42,7 @@ class DepartureRepository {
                         """)
                 .param("since", utc(lookup.at().minus(IN_FLIGHT_MAX)))
                 .param("wines", texts(lookup.productIds(), UUID::toString))
-                .query((row, _) -> new OrderId(row.getObject("id", UUID.class)))
+                .query(RecordMapper.of(OrderId.class).rename("value", "id"))
                 .set();
     }
 

@@ -160,11 +160,11 @@ public class EnterBallotHandler {
 
     /// A withdrawal is emailed, too, so that the last email about an entry says what the list must
     /// have.
-    public Optional<SaleRejection> withdraw(SaleId offer, CustomerId customer) {
+    public Optional<SaleRejection> cancel(SaleId offer, CustomerId customer) {
         var rules = lock(offer);
         var rejection = rules.checkOpen();
         if (rejection.isEmpty() && ballots.entryOf(offer, customer).isPresent()) {
-            ballots.recordsOf(offer).withdraw(Set.of(customer));
+            ballots.recordsOf(offer).cancelEntries(Set.of(customer));
             var notice =
                     new SaleNotice.BallotEntryWithdrawn(
                             offer,

@@ -1,7 +1,6 @@
 package com.winemall.order.sales.persistence;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTable.column;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
@@ -16,12 +15,10 @@ import com.winemall.order.sales.core.sale.SaleEffects;
 import com.winemall.order.sales.core.shares.AllocationBalances;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlTable;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -29,9 +26,17 @@ import org.springframework.stereotype.Repository;
 @Repository
 class JdbcAllocationRepository implements AllocationRepository {
 
+    private static final SqlTable<Share> SHARE_TABLE =
+            SqlTable.of("allocation_share", "allocation_id, customer_id", Share.class);
+
+    /// A sequence fills `number`, and so gives the entries their order.
+    private static final SqlTable<AllocationLogEntry> LOG_TABLE =
+            SqlTable.of("allocation_log", "allocation_id, number", AllocationLogEntry.class);
+
     private static final String SHARES =
             """
-            select customer_id, position, quantity, requested, declined, removed
+            select customer_id, position, quantity, requested, declined, removed,
+                   false as is_former_customer
             from allocation_share where allocation_id = :id
             """;
     private static final String DRAWS =
@@ -54,11 +59,7 @@ class JdbcAllocationRepository implements AllocationRepository {
     }
 
     AllocationBalances balances(SaleId id) {
-        var shares =
-                jdbc.sql(SHARES)
-                        .param("id", id.value())
-                        .query(JdbcAllocationRepository::share)
-                        .list();
+        var shares = jdbc.sql(SHARES).param("id", id.value()).query(SHARE_TABLE).list();
         var former = buyers.findDeleted(shares.stream().map(Share::customerId).toList());
         return new AllocationBalances(
                 shares.stream()
@@ -66,17 +67,17 @@ class JdbcAllocationRepository implements AllocationRepository {
                         .toList(),
                 jdbc.sql(DRAWS + "order by log.number")
                         .param("id", id.value())
-                        .query(JdbcAllocationRepository::draw)
+                        .query((row, _) -> RecordMapper.read(row, OrderRow.class).order())
                         .list());
     }
 
     AllocationBalances balancesOf(SaleId id, Set<CustomerId> customers) {
         return new AllocationBalances(
                 forEach(id, customers, SHARES + "and customer_id = customer", "")
-                        .query(JdbcAllocationRepository::share)
+                        .query(SHARE_TABLE)
                         .list(),
                 forEach(id, customers, DRAWS + "and log.customer_id = customer", "order by number")
-                        .query(JdbcAllocationRepository::draw)
+                        .query((row, _) -> RecordMapper.read(row, OrderRow.class).order())
                         .list());
     }
 
@@ -107,7 +108,10 @@ class JdbcAllocationRepository implements AllocationRepository {
 
     void store(SaleId id, SaleEffects effects) {
         if (!effects.shares().isEmpty()) {
-            sharesOf(id).store(jdbc, effects.shares().values());
+            SHARE_TABLE
+                    .derive("allocation_id", "uuid", _ -> id)
+                    .only("position", "quantity", "requested", "declined", "removed")
+                    .store(jdbc, effects.shares().values());
         }
         if (!effects.unlisted().isEmpty()) {
             jdbc.sql(
@@ -120,39 +124,8 @@ class JdbcAllocationRepository implements AllocationRepository {
                     .update();
         }
         if (!effects.log().isEmpty()) {
-            var log = logOf(id);
-            jdbc.sql(log.insert()).params(log.parameters(effects.log())).update();
+            LOG_TABLE.derive("allocation_id", "uuid", _ -> id).insert(jdbc, effects.log());
         }
-    }
-
-    private static SqlTable<Share> sharesOf(SaleId id) {
-        return new SqlTable<>(
-                "allocation_share",
-                "allocation_id, customer_id",
-                List.of(
-                        column("allocation_id", "uuid", _ -> id),
-                        column("customer_id", "uuid", Share::customerId),
-                        column("position", "integer", Share::position),
-                        column("quantity", "integer", Share::quantity),
-                        column("requested", "integer", Share::requested),
-                        column("declined", "boolean", Share::declined),
-                        column("removed", "boolean", Share::removed)));
-    }
-
-    /// A sequence gives the entries their order.
-    private static SqlTable<AllocationLogEntry> logOf(SaleId id) {
-        return new SqlTable<>(
-                "allocation_log",
-                "allocation_id, number",
-                List.of(
-                        column("allocation_id", "uuid", _ -> id),
-                        column("at", "timestamptz", AllocationLogEntry::at),
-                        column("action", "text", AllocationLogEntry::action),
-                        column("customer_id", "uuid", AllocationLogEntry::customerId),
-                        column("quantity", "integer", AllocationLogEntry::quantity),
-                        column("order_id", "uuid", AllocationLogEntry::orderId),
-                        column("request_key", "text", AllocationLogEntry::requestKey),
-                        column("staff", "text", AllocationLogEntry::staff)));
     }
 
     @Override
@@ -165,7 +138,7 @@ class JdbcAllocationRepository implements AllocationRepository {
                         order by id desc
                         """)
                 .param("customer", customer.value())
-                .query((row, _) -> new SaleId(row.getObject("id", UUID.class)))
+                .query(RecordMapper.of(SaleId.class).rename("value", "id"))
                 .list();
     }
 
@@ -209,32 +182,21 @@ class JdbcAllocationRepository implements AllocationRepository {
                 .single();
     }
 
-    private static Share share(ResultSet row, int number) throws SQLException {
-        return new Share(
-                customer(row),
-                row.getInt("position"),
-                row.getInt("quantity"),
-                row.getInt("requested"),
-                row.getBoolean("declined"),
-                row.getBoolean("removed"),
-                false);
-    }
+    private record OrderRow(
+            AllocationLogEntry.Action action,
+            CustomerId customerId,
+            OrderId orderId,
+            int ordered,
+            int quantity,
+            @Nullable String requestKey,
+            OrderStatus status,
+            boolean hasUnits,
+            boolean hasWrittenOff) {
 
-    private static AllocationOrder draw(ResultSet row, int number) throws SQLException {
-        return new AllocationOrder(
-                AllocationLogEntry.Action.valueOf(row.getString("action")),
-                customer(row),
-                new OrderId(row.getObject("order_id", UUID.class)),
-                row.getInt("ordered"),
-                row.getInt("quantity"),
-                row.getString("request_key"),
-                AllocationOrder.State.of(
-                        OrderStatus.valueOf(row.getString("status")),
-                        row.getBoolean("has_units"),
-                        row.getBoolean("has_written_off")));
-    }
-
-    private static CustomerId customer(ResultSet row) throws SQLException {
-        return new CustomerId(row.getObject("customer_id", UUID.class));
+        AllocationOrder order() {
+            var state = AllocationOrder.State.of(status, hasUnits, hasWrittenOff);
+            return new AllocationOrder(
+                    action, customerId, orderId, ordered, quantity, requestKey, state);
+        }
     }
 }

@@ -1,7 +1,6 @@
 package com.winemall.order.sales.persistence;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTable.column;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
@@ -34,15 +33,11 @@ class JdbcAllocationRequestRepository implements AllocationRequestRepository {
             """;
     private static final RowMapper<AllocationRequest> ROW =
             RecordMapper.of(AllocationRequest.class);
+
     private static final SqlTable<AllocationRequest> DECIDED =
-            new SqlTable<>(
-                    "allocation_request",
-                    "id",
-                    List.of(
-                            column("id", "uuid", AllocationRequest::id),
-                            column("granted", "integer", AllocationRequest::granted),
-                            column("order_id", "uuid", AllocationRequest::orderId),
-                            column("considered", "boolean", _ -> true)));
+            SqlTable.of("allocation_request", "id", AllocationRequest.class)
+                    .only("granted", "order_id")
+                    .derive("considered", "boolean", _ -> true);
 
     private final JdbcClient jdbc;
     private final BuyerRepository buyers;
@@ -162,7 +157,7 @@ class JdbcAllocationRequestRepository implements AllocationRequestRepository {
         var customers =
                 jdbc.sql("select customer_id from allocation_request where sale_id = :release")
                         .param("release", release.value())
-                        .query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class)))
+                        .query(RecordMapper.of(CustomerId.class).rename("value", "customer_id"))
                         .list();
         return jdbc.sql(OF_RELEASE + "and customer_id <> all(:former::uuid[])\n" + conditions)
                 .param("release", release.value())
@@ -171,9 +166,7 @@ class JdbcAllocationRequestRepository implements AllocationRequestRepository {
 
     @Override
     public void storeDecided(List<AllocationRequest> requests) {
-        if (!requests.isEmpty()) {
-            jdbc.sql(DECIDED.update()).params(DECIDED.parameters(requests)).update();
-        }
+        DECIDED.update(jdbc, requests);
     }
 
     @Override

@@ -1,11 +1,9 @@
 package com.winemall.order.sales.persistence;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.postgres.LotteryRepository;
@@ -20,6 +18,7 @@ import com.winemall.order.sales.core.ballot.LotOutcome;
 import com.winemall.order.sales.core.ballot.OutcomeFile;
 import com.winemall.order.sales.core.ballot.WonOrder;
 import com.winemall.starter.database.jdbc.RecordMapper;
+import com.winemall.starter.database.jdbc.SqlTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -27,7 +26,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Gatherers;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.json.JsonMapper;
@@ -37,12 +35,22 @@ record JdbcBallotRecordRepository(
         SaleId offer, JdbcClient jdbc, LotteryRepository lotteries, BuyerRepository buyers)
         implements BallotRecordRepository {
 
-    static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final JsonMapper JSON = JsonMapper.shared();
 
-    static final String ENTRIES =
-            "select customer_id, person, units, accepts_fewer, excluded_by, exclusion_reason, excluded_at from ballot_entry ";
-    static final String LOTS =
-            "select sale_id, score, customer_id, units, accepts_fewer, place, won, granted, passed, order_id from ballot_lot ";
+    static final SqlTable<BallotEntry> ENTRIES =
+            SqlTable.of(
+                    "ballot_entry",
+                    "offer_id, customer_id",
+                    RecordMapper.of(BallotEntry.class)
+                            .flatten(BallotEntry.Exclusion.class)
+                            .rename("reason", "exclusion_reason")
+                            .rename("at", "excluded_at"));
+
+    static final SqlTable<BallotLot> LOTS =
+            SqlTable.of(
+                    "ballot_lot",
+                    "sale_id, score",
+                    RecordMapper.of(BallotLot.class).rename("itemId", "sale_id"));
 
     /// The units that the order of a lot keeps from other lots; null without an order.
     static final String UNITS_ORDERED =
@@ -112,14 +120,14 @@ record JdbcBallotRecordRepository(
     @Override
     public List<BallotEntry> entries(String afterPerson, int max) {
         return alongIndex(
-                sql(ENTRIES
+                sql(ENTRIES.select()
                                 + """
                                 where offer_id = :offer and person > :after and not withdrawn
                                 order by person limit :max
                                 """)
                         .param("after", afterPerson)
                         .param("max", max)
-                        .query(JdbcBallotRecordRepository::entry));
+                        .query(ENTRIES));
     }
 
     @Override
@@ -133,7 +141,7 @@ record JdbcBallotRecordRepository(
     }
 
     @Override
-    public void withdraw(Set<CustomerId> customers) {
+    public void cancelEntries(Set<CustomerId> customers) {
         for (var customer : customers) {
             sql("update ballot_entry set withdrawn = true where offer_id = :offer and customer_id = :customer")
                     .param("customer", customer.value())
@@ -181,27 +189,16 @@ record JdbcBallotRecordRepository(
 
     @Override
     public void storeLots(List<BallotLot> lots) {
-        sql("""
-        insert into ballot_lot (offer_id, sale_id, score, customer_id, units, accepts_fewer,
-                                place, won, granted, passed, order_id)
-        select :offer, *
-        from unnest(:items::uuid[], :scores::text[], :customers::uuid[], :units::integer[],
-                    :fewer::boolean[], :places::integer[], :won::integer[], :granted::integer[],
-                    :passed::boolean[], :orders::uuid[])
-        on conflict (sale_id, score) do update
-        set won = excluded.won, granted = excluded.granted, passed = excluded.passed,
-            order_id = excluded.order_id
-        """)
-                .param("items", texts(lots, BallotLot::itemId))
-                .param("scores", texts(lots, BallotLot::score))
-                .param("customers", texts(lots, BallotLot::customerId))
-                .param("units", texts(lots, BallotLot::units))
-                .param("fewer", texts(lots, BallotLot::acceptsFewer))
-                .param("places", texts(lots, BallotLot::place))
-                .param("won", texts(lots, BallotLot::won))
-                .param("granted", texts(lots, BallotLot::granted))
-                .param("passed", texts(lots, BallotLot::passed))
-                .param("orders", texts(lots, BallotLot::orderId))
+        var table = LOTS.derive("offer_id", "uuid", _ -> offer);
+        jdbc.sql(
+                        table.insert()
+                                +
+"""
+ on conflict (sale_id, score) do update
+set won = excluded.won, granted = excluded.granted, passed = excluded.passed,
+    order_id = excluded.order_id
+""")
+                .params(table.parameters(lots))
                 .update();
     }
 
@@ -210,7 +207,7 @@ record JdbcBallotRecordRepository(
         return alongIndex(
                 lotsOf(item, "score > :after order by score", max)
                         .param("after", afterScore)
-                        .query(JdbcBallotRecordRepository::lot));
+                        .query(LOTS));
     }
 
     @Override
@@ -221,7 +218,7 @@ record JdbcBallotRecordRepository(
                                 "granted = 0 and not passed and (accepts_fewer or units <= :free) order by score",
                                 max)
                         .param("free", free)
-                        .query(JdbcBallotRecordRepository::lot));
+                        .query(LOTS));
     }
 
     @Override
@@ -235,11 +232,11 @@ record JdbcBallotRecordRepository(
     }
 
     private List<BallotLot> lotsOf(Collection<CustomerId> customers, String condition) {
-        return sql(LOTS
+        return sql(LOTS.select()
                         + "where offer_id = :offer and customer_id = any(:customers::uuid[]) and "
                         + condition)
                 .param("customers", texts(customers, CustomerId::value))
-                .query(JdbcBallotRecordRepository::lot)
+                .query(LOTS)
                 .list();
     }
 
@@ -249,7 +246,7 @@ record JdbcBallotRecordRepository(
                         item,
                         "offer_id = :offer and granted > 0 and order_id is null order by place desc",
                         max)
-                .query(JdbcBallotRecordRepository::lot)
+                .query(LOTS)
                 .list();
     }
 
@@ -261,7 +258,7 @@ record JdbcBallotRecordRepository(
         group by customer_id order by min(place) limit :max
         """)
                 .param("max", max)
-                .query((row, _) -> customer(row))
+                .query(RecordMapper.of(CustomerId.class).rename("value", "customer_id"))
                 .list();
     }
 
@@ -318,7 +315,7 @@ record JdbcBallotRecordRepository(
     }
 
     private JdbcClient.StatementSpec lotsOf(SaleId item, String condition, int max) {
-        return sql(LOTS + "where sale_id = :item and " + condition + " limit :max")
+        return sql(LOTS.select() + "where sale_id = :item and " + condition + " limit :max")
                 .param("item", item.value())
                 .param("max", max);
     }
@@ -336,24 +333,8 @@ record JdbcBallotRecordRepository(
         return jdbc.sql(statement).param("offer", offer.value());
     }
 
-    private static CustomerId customer(ResultSet row) throws SQLException {
-        return new CustomerId(row.getObject("customer_id", UUID.class));
-    }
-
-    static BallotEntry entry(ResultSet row, int number) throws SQLException {
-        return new BallotEntry(
-                customer(row),
-                row.getString("person"),
-                List.of((Integer[]) row.getArray("units").getArray()),
-                row.getBoolean("accepts_fewer"),
-                row.getString("excluded_by") == null
-                        ? null
-                        : new BallotEntry.Exclusion(
-                                row.getString("exclusion_reason"), instant(row, "excluded_at")));
-    }
-
     private static TrackedLot trackedLot(ResultSet row, int number) throws SQLException {
-        var lot = lot(row, number);
+        var lot = LOTS.mapRow(row, number);
         var outcome = row.getString("outcome");
         return new TrackedLot(
                 lot,
@@ -361,20 +342,5 @@ record JdbcBallotRecordRepository(
                         ? LotOutcome.asDrawn(lot)
                         : JSON.readValue(outcome, LotOutcome.class),
                 row.getString("status") == null ? null : RecordMapper.read(row, WonOrder.class));
-    }
-
-    static BallotLot lot(ResultSet row, int number) throws SQLException {
-        var order = row.getObject("order_id", UUID.class);
-        return new BallotLot(
-                new SaleId(row.getObject("sale_id", UUID.class)),
-                row.getString("score"),
-                customer(row),
-                row.getInt("units"),
-                row.getBoolean("accepts_fewer"),
-                row.getInt("place"),
-                row.getInt("won"),
-                row.getInt("granted"),
-                row.getBoolean("passed"),
-                order == null ? null : new OrderId(order));
     }
 }

@@ -61,7 +61,7 @@ class JdbcBallotRepository implements BallotRepository, FormerCustomerListener {
                         for no key update of sale skip locked
                         """)
                 .param("now", utc(now))
-                .query((row, _) -> new SaleId(row.getObject("id", UUID.class)))
+                .query(RecordMapper.of(SaleId.class).rename("value", "id"))
                 .optional();
     }
 
@@ -72,6 +72,7 @@ class JdbcBallotRepository implements BallotRepository, FormerCustomerListener {
 
     @Override
     public Map<SaleId, BallotTerms> awaitingBeacon(Instant now) {
+        record Row(SaleId id, BallotTerms ballotTerms) {}
         return jdbc
                 .sql(
                         """
@@ -81,14 +82,10 @@ class JdbcBallotRepository implements BallotRepository, FormerCustomerListener {
                           and ballot_terms ->> 'beacon' is not null and progress ->> 'beacon' is null
                         """)
                 .param("now", utc(now))
-                .query((row, _) ->
-                        Map.entry(
-                                new SaleId(row.getObject("id", UUID.class)),
-                                JdbcBallotRecordRepository.JSON.readValue(
-                                        row.getString("ballot_terms"), BallotTerms.class)))
+                .query(RecordMapper.of(Row.class))
                 .list()
                 .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+                .collect(Collectors.toMap(Row::id, Row::ballotTerms));
     }
 
     /// The rows are written in the order of the customers, to avoid deadlocks.
@@ -116,7 +113,7 @@ class JdbcBallotRepository implements BallotRepository, FormerCustomerListener {
                 .param("units", texts(entrants, it -> it.entry().units()))
                 .param("fewer", texts(entrants, it -> it.entry().acceptsFewer()))
                 .param("mailboxHashes", texts(entrants, Entrant::mailboxHash))
-                .query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class)))
+                .query(RecordMapper.of(CustomerId.class).rename("value", "customer_id"))
                 .set();
     }
 
@@ -155,18 +152,20 @@ class JdbcBallotRepository implements BallotRepository, FormerCustomerListener {
     @Override
     public Optional<BallotEntry> entryOf(SaleId offer, CustomerId customer) {
         return jdbc.sql(
-                        JdbcBallotRecordRepository.ENTRIES
+                        JdbcBallotRecordRepository.ENTRIES.select()
                                 + "where offer_id = ? and customer_id = ? and not withdrawn")
                 .params(offer.value(), customer.value())
-                .query(JdbcBallotRecordRepository::entry)
+                .query(JdbcBallotRecordRepository.ENTRIES)
                 .optional();
     }
 
     @Override
     public List<BallotLot> lotsOf(SaleId offer, CustomerId customer) {
-        return jdbc.sql(JdbcBallotRecordRepository.LOTS + "where offer_id = ? and customer_id = ?")
+        return jdbc.sql(
+                        JdbcBallotRecordRepository.LOTS.select()
+                                + "where offer_id = ? and customer_id = ?")
                 .params(offer.value(), customer.value())
-                .query(JdbcBallotRecordRepository::lot)
+                .query(JdbcBallotRecordRepository.LOTS)
                 .list();
     }
 

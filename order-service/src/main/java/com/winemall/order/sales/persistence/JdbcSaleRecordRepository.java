@@ -94,7 +94,7 @@ record JdbcSaleRecordRepository(
         """)
                 .param("after", after)
                 .param("max", max)
-                .query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class)))
+                .query(RecordMapper.of(CustomerId.class).rename("value", "customer_id"))
                 .list();
     }
 
@@ -126,7 +126,7 @@ record JdbcSaleRecordRepository(
                         + ORDERS
                         + "and is_cancellable and quantity > 0 order by random() limit :max")
                 .param("max", max)
-                .query((row, _) -> new OrderId(row.getObject("id", UUID.class)))
+                .query(RecordMapper.of(OrderId.class).rename("value", "id"))
                 .set();
     }
 

@@ -2,18 +2,12 @@ package com.winemall.order.sales.persistence;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTable.column;
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
-import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
-import static com.winemall.starter.database.jdbc.SqlTimes.seconds;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.LocalizedText;
-import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.core.rules.SaleRecordRepository;
-import com.winemall.order.sales.core.sale.BallotTerms;
 import com.winemall.order.sales.core.sale.Leftover;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Safeguards;
@@ -22,153 +16,65 @@ import com.winemall.order.sales.core.sale.SaleCancellation;
 import com.winemall.order.sales.core.sale.SaleEffects;
 import com.winemall.order.sales.core.sale.SaleKind;
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.core.sale.Shrinkage;
-import com.winemall.order.sales.core.sale.Tier;
 import com.winemall.order.sales.core.shares.AllocationBalances;
-import com.winemall.settings.OfferedMethod;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlTable;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
-import tools.jackson.core.type.TypeReference;
-import tools.jackson.databind.json.JsonMapper;
 
 @Repository
 class JdbcSaleRepository implements SaleRepository {
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
-    private static final TypeReference<List<OfferedMethod>> METHODS = new TypeReference<>() {};
-    private static final TypeReference<List<Tier>> TIERS = new TypeReference<>() {};
+    private static final RecordMapper<Sale> COLUMNS =
+            RecordMapper.of(Sale.class)
+                    .flatten(Sale.Item.class, SalePlan.class, Safeguards.class, Leftover.class)
+                    .flatten(Shrinkage.class, Sale.Offers.class, SaleCancellation.class)
+                    .rename("item.position", "item_position")
+                    .rename("ballot", "ballot_terms")
+                    .rename("paymentWindow", "payment_window_seconds")
+                    .rename("lotteryWindow", "lottery_seconds")
+                    .rename("plan.message", "offer_message")
+                    .rename("wine", "wine_title")
+                    .rename("leftover.to", "leftover")
+                    .rename("leftover.itemId", "target_release_item_id")
+                    .rename("shrinkage.taken", "pos_taken")
+                    .rename("shrinkage.shortfall", "pos_shortfall")
+                    .rename("shrinkage.reason", "write_off_reason")
+                    .rename("shrinkage.confirmed", "shrinkage_confirmed")
+                    .rename("offers.sentAt", "offered_at")
+                    .rename("offers.countFrom", "offers_count_from")
+                    .rename("cancellation.message", "cancellation_message")
+                    .rename("cancellation.requestedAt", "cancelled_at")
+                    .rename("cancellation.dueAt", "cancellation_due_at")
+                    .nullFor("tiers", List.of())
+                    .nullFor("paymentMethods", List.of());
 
+    /// The derived columns are `not null`, although their components can be absent.
     private static final SqlTable<Sale> TABLE =
-            new SqlTable<>(
-                    "sale",
-                    "id",
-                    List.of(
-                            column("id", "uuid", Sale::id),
-                            column("offer_id", "uuid", it -> it.item().offerId()),
-                            column("item_position", "integer", it -> it.item().position()),
-                            column("minimum_bottles", "integer", it -> it.plan().minimumBottles()),
-                            column(
-                                    "ballot_terms",
-                                    "jsonb",
-                                    it ->
-                                            it.plan().ballot() == null
-                                                    ? null
-                                                    : JSON.writeValueAsString(it.plan().ballot())),
-                            column("kind", "text", Sale::kind),
-                            column("name", "text", it -> it.plan().name()),
-                            column("product_id", "uuid", it -> it.plan().productId()),
-                            column("quantity", "integer", it -> it.plan().quantity()),
-                            column("price", "bigint", it -> it.plan().price()),
-                            column("starts_at", "timestamptz", it -> it.plan().startsAt()),
-                            column("ends_at", "timestamptz", it -> it.plan().endsAt()),
-                            column("per_customer", "integer", it -> it.plan().perCustomer()),
-                            column("has_waitlist", "boolean", it -> it.plan().hasWaitlist()),
-                            column(
-                                    "arrivals_per_second",
-                                    "integer",
-                                    it -> it.plan().arrivalsPerSecond()),
-                            column("tiers", "jsonb", it -> json(it.plan().tiers())),
-                            column(
-                                    "payment_window_seconds",
-                                    "bigint",
-                                    it -> seconds(it.plan().paymentWindow())),
-                            column(
-                                    "payment_methods",
-                                    "jsonb",
-                                    it -> json(it.plan().paymentMethods())),
-                            column(
-                                    "lottery_seconds",
-                                    "bigint",
-                                    it -> seconds(it.plan().safeguards().lotteryWindow())),
-                            column(
-                                    "confirmed_before",
-                                    "timestamptz",
-                                    it -> it.plan().safeguards().confirmedBefore()),
-                            column(
-                                    "bought_before",
-                                    "boolean",
-                                    it -> it.plan().safeguards().boughtBefore() != null),
-                            column(
-                                    "reviewed",
-                                    "boolean",
-                                    it -> it.plan().safeguards().reviewed() != null),
-                            column("offer_message", "text", it -> it.plan().message()),
-                            column(
-                                    "wine_title",
-                                    "jsonb",
-                                    it ->
-                                            it.wine() == null
-                                                    ? null
-                                                    : JSON.writeValueAsString(it.wine())),
-                            column("status", "text", Sale::status),
-                            column("opens_at", "timestamptz", Sale::opensAt),
-                            column("leftover", "text", it -> it.leftover().to()),
-                            column(
-                                    "target_release_id",
-                                    "uuid",
-                                    it -> it.leftover().targetReleaseId()),
-                            column("target_release_item_id", "uuid", it -> it.leftover().itemId()),
-                            column("requests", "integer", Sale::requests),
-                            column("grows_to", "integer", Sale::growsTo),
-                            column("unit_ml", "integer", Sale::unitMl),
-                            column("available", "integer", Sale::available),
-                            column("returned", "integer", it -> it.shrinkage().returned()),
-                            column("written_off", "integer", it -> it.shrinkage().writtenOff()),
-                            column("pos_taken", "integer", it -> it.shrinkage().taken()),
-                            column("pos_shortfall", "integer", it -> it.shrinkage().shortfall()),
-                            column("write_off_reason", "text", it -> it.shrinkage().reason()),
-                            column(
-                                    "written_off_at",
-                                    "timestamptz",
-                                    it -> it.shrinkage().writtenOffAt()),
-                            column(
-                                    "shrinkage_confirmed",
-                                    "boolean",
-                                    it -> it.shrinkage().confirmed()),
-                            column("offered_at", "timestamptz", it -> it.offers().sentAt()),
-                            column("reminded", "boolean", it -> it.offers().reminded()),
-                            column("ticket", "bigint", it -> it.offers().ticket()),
-                            column(
-                                    "offers_count_from",
-                                    "timestamptz",
-                                    it -> it.offers().countFrom()),
-                            column("cancellation_message", "text", Sale::cancellationMessage),
-                            column(
-                                    "cancelled_at",
-                                    "timestamptz",
-                                    ofCancellation(SaleCancellation::requestedAt)),
-                            column(
-                                    "notified_until",
-                                    "uuid",
-                                    ofCancellation(SaleCancellation::notifiedUntil)),
-                            column(
-                                    "notified",
-                                    "integer",
-                                    it ->
-                                            it.cancellation() == null
-                                                    ? 0
-                                                    : it.cancellation().notified()),
-                            column(
-                                    "cancellation_due_at",
-                                    "timestamptz",
-                                    ofCancellation(SaleCancellation::dueAt)),
-                            column("due_at", "timestamptz", Sale::dueAt),
-                            column("created_at", "timestamptz", Sale::createdAt),
-                            column("deleted_at", "timestamptz", Sale::deletedAt)));
+            SqlTable.of("sale", "id", COLUMNS)
+                    .derive(
+                            "bought_before",
+                            "boolean",
+                            it -> it.plan().safeguards().boughtBefore() != null)
+                    .derive("reviewed", "boolean", it -> it.plan().safeguards().reviewed() != null)
+                    .derive(
+                            "notified",
+                            "integer",
+                            it -> it.cancellation() == null ? 0 : it.cancellation().notified());
 
-    private static final String SELECT = "select " + TABLE.names() + " from sale ";
+    /// A sale has no cancellation if all the columns of one are null, which `notified` never is.
+    private static final String SELECT =
+            "select %s, case when cancelled_at is not null then notified end as customers_notified from sale "
+                    .formatted(TABLE.names());
+
+    private static final RecordMapper<Sale> ROW = COLUMNS.rename("notified", "customers_notified");
 
     private static final String LISTED =
             """
@@ -195,11 +101,6 @@ class JdbcSaleRepository implements SaleRepository {
         this.allocations = allocations;
         this.requests = requests;
         this.ballots = ballots;
-    }
-
-    private static Function<Sale, @Nullable Object> ofCancellation(
-            Function<SaleCancellation, @Nullable Object> field) {
-        return sale -> sale.cancellation() == null ? null : field.apply(sale.cancellation());
     }
 
     @Override
@@ -230,7 +131,7 @@ class JdbcSaleRepository implements SaleRepository {
                                 """
                                         .formatted(column))
                 .param("ids", texts(items, SaleId::value))
-                .query(JdbcSaleRepository::sale)
+                .query(ROW)
                 .list();
     }
 
@@ -245,7 +146,7 @@ class JdbcSaleRepository implements SaleRepository {
                         for no key update of offer skip locked
                         """)
                 .param("now", utc(now))
-                .query((row, _) -> new SaleId(row.getObject("id", UUID.class)))
+                .query(RecordMapper.of(SaleId.class).rename("value", "id"))
                 .optional()
                 .map(id -> excludingShares(Offer.of(lockRows("offer_id", Set.of(id)))).getFirst());
     }
@@ -286,10 +187,7 @@ class JdbcSaleRepository implements SaleRepository {
     @Override
     public Optional<Offer> findOffer(SaleId id) {
         var items =
-                jdbc.sql(SELECT + "where offer_id = :id")
-                        .param("id", id.value())
-                        .query(JdbcSaleRepository::sale)
-                        .list();
+                jdbc.sql(SELECT + "where offer_id = :id").param("id", id.value()).query(ROW).list();
         return items.isEmpty() ? Optional.empty() : Optional.of(new Offer(items));
     }
 
@@ -304,7 +202,7 @@ class JdbcSaleRepository implements SaleRepository {
                                         order by array_position(:ids::uuid[], offer_id)
                                         """)
                         .param("ids", texts(ids, SaleId::value))
-                        .query(JdbcSaleRepository::sale)
+                        .query(ROW)
                         .list());
     }
 
@@ -328,14 +226,14 @@ class JdbcSaleRepository implements SaleRepository {
                         """)
                 .param("time", utc(time))
                 .param("max", max)
-                .query((row, _) -> new SaleId(row.getObject("id", UUID.class)))
+                .query(RecordMapper.of(SaleId.class).rename("value", "id"))
                 .list();
     }
 
     @Override
     public List<Sale> withOpenPools() {
         return jdbc.sql(SELECT + "where kind = 'RELEASE' and status in ('OPEN', 'CLOSING')")
-                .query(JdbcSaleRepository::sale)
+                .query(ROW)
                 .list();
     }
 
@@ -346,7 +244,7 @@ class JdbcSaleRepository implements SaleRepository {
                                 + """
                                 where kind <> 'ALLOCATION' and status in ('SCHEDULED', 'ALLOTTING', 'OPEN')
                                 """)
-                .query(JdbcSaleRepository::sale)
+                .query(ROW)
                 .list();
     }
 
@@ -354,7 +252,7 @@ class JdbcSaleRepository implements SaleRepository {
     public List<Sale> lastingBeyond(Instant time) {
         return jdbc.sql(SELECT + "where greatest(ends_at, cancelled_at) > :time")
                 .param("time", utc(time))
-                .query(JdbcSaleRepository::sale)
+                .query(ROW)
                 .list();
     }
 
@@ -373,7 +271,7 @@ class JdbcSaleRepository implements SaleRepository {
                 .param("after", after)
                 .param("offset", offset)
                 .param("size", size)
-                .query(JdbcSaleRepository::sale)
+                .query(ROW)
                 .list();
     }
 
@@ -384,98 +282,5 @@ class JdbcSaleRepository implements SaleRepository {
                 .param("onlyCurrent", onlyCurrent)
                 .query(Long.class)
                 .single();
-    }
-
-    private static @Nullable String json(List<?> list) {
-        return list.isEmpty() ? null : JSON.writeValueAsString(list);
-    }
-
-    private static <T> List<T> list(@Nullable String json, TypeReference<List<T>> type) {
-        return json == null ? List.of() : JSON.readValue(json, type);
-    }
-
-    private static Safeguards safeguards(ResultSet row) throws SQLException {
-        var window = row.getObject("lottery_seconds", Long.class);
-        return new Safeguards(
-                window == null ? null : Duration.ofSeconds(window),
-                instantOrNull(row, "confirmed_before"),
-                row.getBoolean("bought_before"),
-                row.getBoolean("reviewed"));
-    }
-
-    private static @Nullable SaleCancellation cancellation(ResultSet row) throws SQLException {
-        var message = row.getString("cancellation_message");
-        return message == null
-                ? null
-                : new SaleCancellation(
-                        message,
-                        instant(row, "cancelled_at"),
-                        row.getObject("notified_until", UUID.class),
-                        row.getInt("notified"),
-                        instantOrNull(row, "cancellation_due_at"));
-    }
-
-    private static Leftover leftover(ResultSet row) throws SQLException {
-        var targetRelease = row.getObject("target_release_item_id", UUID.class);
-        return new Leftover(
-                Leftover.Destination.valueOf(row.getString("leftover")),
-                targetRelease == null
-                        ? null
-                        : new SaleId(row.getObject("target_release_id", UUID.class)),
-                targetRelease == null ? null : new SaleId(targetRelease));
-    }
-
-    private static Sale sale(ResultSet row, int number) throws SQLException {
-        var window = row.getObject("payment_window_seconds", Long.class);
-        var ballot = row.getString("ballot_terms");
-        var title = row.getString("wine_title");
-        return new Sale(
-                new SaleId(row.getObject("id", UUID.class)),
-                SaleKind.valueOf(row.getString("kind")),
-                new SalePlan(
-                        row.getString("name"),
-                        new ProductId(row.getObject("product_id", UUID.class)),
-                        row.getInt("quantity"),
-                        row.getObject("price", Long.class),
-                        instant(row, "starts_at"),
-                        instant(row, "ends_at"),
-                        row.getInt("per_customer"),
-                        row.getBoolean("has_waitlist"),
-                        row.getObject("arrivals_per_second", Integer.class),
-                        list(row.getString("tiers"), TIERS),
-                        window == null ? null : Duration.ofSeconds(window),
-                        safeguards(row),
-                        row.getString("offer_message"),
-                        list(row.getString("payment_methods"), METHODS),
-                        row.getInt("minimum_bottles"),
-                        ballot == null ? null : JSON.readValue(ballot, BallotTerms.class)),
-                title == null ? null : JSON.readValue(title, LocalizedText.class),
-                row.getObject("unit_ml", Integer.class),
-                leftover(row),
-                SaleStatus.valueOf(row.getString("status")),
-                instant(row, "opens_at"),
-                row.getInt("requests"),
-                row.getObject("grows_to", Integer.class),
-                row.getObject("available", Integer.class),
-                new Shrinkage(
-                        row.getInt("returned"),
-                        row.getInt("written_off"),
-                        row.getString("write_off_reason"),
-                        instantOrNull(row, "written_off_at"),
-                        row.getBoolean("shrinkage_confirmed"),
-                        row.getInt("pos_taken"),
-                        row.getInt("pos_shortfall")),
-                new Sale.Offers(
-                        instantOrNull(row, "offered_at"),
-                        row.getBoolean("reminded"),
-                        row.getLong("ticket"),
-                        instantOrNull(row, "offers_count_from")),
-                cancellation(row),
-                instantOrNull(row, "due_at"),
-                instant(row, "created_at"),
-                instantOrNull(row, "deleted_at"),
-                new Sale.Item(
-                        new SaleId(row.getObject("offer_id", UUID.class)),
-                        row.getInt("item_position")));
     }
 }

@@ -75,12 +75,10 @@ class RelatedEntryRepository {
                 .param("ballot", ballot.value())
                 .param("customer", customer)
                 .param("max", BATCH)
-                .query((row, _) ->
-                        new Row(
-                                new Entrant(
-                                        new CustomerId(row.getObject("customer_id", UUID.class)),
-                                        row.getString("excluded_by")),
-                                row.getString("mailbox_hash")))
+                .query(
+                        RecordMapper.of(Row.class)
+                                .flatten(Entrant.class)
+                                .rename("id", "customer_id"))
                 .list();
     }
 

@@ -192,7 +192,7 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
     Set<OrderId> relatedTo(OrderId order) {
         return jdbc.sql("select other.order_id " + MATCHES + "and one.order_id = :order")
                 .param("order", order.value())
-                .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))
+                .query(RecordMapper.of(OrderId.class).rename("value", "order_id"))
                 .set();
     }
 
@@ -202,7 +202,7 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
         return jdbc.sql(
                         "select order_id from order_review where order_id = any(:ids::uuid[]) and cleared_by is null")
                 .param("ids", texts(orders, OrderId::value))
-                .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))
+                .query(RecordMapper.of(OrderId.class).rename("value", "order_id"))
                 .set();
     }
 

@@ -76,7 +76,7 @@ class AllocationActionHandler implements CustomerActionHandler {
                                         draw.orderId()))
                         .toList();
         return ResponseEntity.created(URI.create("/api/orders/" + draw.orderId()))
-                .body(EntryView.of(draw).with(items, null));
+                .body(EntryView.inAllocation(draw).withItems(items));
     }
 
     /// Returns the customer's last order that has not ended, and the last one of each wine.
@@ -96,7 +96,7 @@ class AllocationActionHandler implements CustomerActionHandler {
         }
         return draws.stream()
                 .max(Comparator.comparing(it -> it.orderId().value()))
-                .map(last -> EntryView.of(last).with(items, null))
+                .map(last -> EntryView.inAllocation(last).withItems(items))
                 .orElseThrow(() ->
                         new ProblemException(
                                 SaleProblem.ENTRY_NOT_FOUND,
@@ -138,7 +138,7 @@ class AllocationActionHandler implements CustomerActionHandler {
     }
 
     @Override
-    public void withdrawRequest(Sale allocation, Caller caller) {
+    public void cancelRequest(Sale allocation, Caller caller) {
         decide(allocation, caller, share -> share.request(allocation.id(), 0));
     }
 

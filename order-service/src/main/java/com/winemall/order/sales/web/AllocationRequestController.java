@@ -168,7 +168,7 @@ class AllocationRequestController {
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId) {
         var sale = SaleFinder.itemOf(saleFinder.offer(id), productId);
-        actions.of(sale).withdrawRequest(sale, caller);
+        actions.of(sale).cancelRequest(sale, caller);
     }
 
     /// @param id the sale ID

@@ -135,7 +135,7 @@ class BallotActionHandler implements CustomerActionHandler {
     @Override
     public void leave(Sale ballot, Caller caller) {
         enterHandler
-                .withdraw(ballot.id(), caller.id())
+                .cancel(ballot.id(), caller.id())
                 .ifPresent(rejection -> reject(ballot, rejection));
     }
 
@@ -150,7 +150,7 @@ class BallotActionHandler implements CustomerActionHandler {
     }
 
     @Override
-    public void withdrawRequest(Sale ballot, Caller caller) {
+    public void cancelRequest(Sale ballot, Caller caller) {
         request(ballot, caller, 0);
     }
 

@@ -24,7 +24,7 @@ interface CustomerActionHandler {
 
     void request(Sale sale, Caller caller, int quantity);
 
-    void withdrawRequest(Sale sale, Caller caller);
+    void cancelRequest(Sale sale, Caller caller);
 
     /// The current customer's allocation request.
     ///

@@ -97,17 +97,17 @@ class EntryResponseMapper {
                         order,
                         Objects.requireNonNull(admitted.admission().number()),
                         receipts.receipt(admitted.lines()))
-                .with(items(offer, units, admitted.positions(), order), null);
+                .withItems(items(offer, units, admitted.positions(), order));
     }
 
     EntryView waitlisted(Offer offer, AdmissionResult.Waitlisted waiting) {
         return EntryView.waitlisted(waiting.position())
-                .with(items(offer, Map.of(), waiting.positions(), null), null);
+                .withItems(items(offer, Map.of(), waiting.positions(), null));
     }
 
     EntryView inLottery(Offer offer, Lot lot) {
-        return EntryView.inLottery(lot.drawAt(), receipts.receipt(lot))
-                .with(items(offer, lot.units(), Map.of(), null), lot.acceptsFewer());
+        return EntryView.inLottery(lot.drawAt(), receipts.receipt(lot), lot.acceptsFewer())
+                .withItems(items(offer, lot.units(), Map.of(), null));
     }
 
     private static List<EntryItem> items(

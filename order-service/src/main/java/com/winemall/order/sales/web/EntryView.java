@@ -4,6 +4,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.sales.core.allocation.AllocationOrder;
 import com.winemall.order.sales.core.ballot.BallotEntry;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param acceptsFewer whether the customer accepts fewer units; draw entries only
 /// @param excluded true if staff excluded the entry from a ballot; otherwise absent
 /// @param exclusionReason the reason given by staff; deleted when the ballot ends
+@RecordBuilder
 record EntryView(
         Outcome outcome,
         @Nullable OrderId orderId,
@@ -38,7 +40,8 @@ record EntryView(
         @Nullable List<EntryItem> items,
         @Nullable Boolean acceptsFewer,
         @Nullable Boolean excluded,
-        @Nullable String exclusionReason) {
+        @Nullable String exclusionReason)
+        implements EntryViewBuilder.With {
 
     /// One wine in a sale entry.
     ///
@@ -70,23 +73,6 @@ record EntryView(
         }
     }
 
-    EntryView with(List<EntryItem> wines, @Nullable Boolean takesFewer) {
-        return new EntryView(
-                outcome,
-                orderId,
-                number,
-                receipt,
-                position,
-                ticket,
-                retryAfter,
-                drawAt,
-                lotReceipt,
-                wines,
-                takesFewer,
-                excluded,
-                exclusionReason);
-    }
-
     enum Outcome {
         ADMITTED,
         /// The customer is on the waitlist, and waits for a unit to become free.
@@ -98,73 +84,25 @@ record EntryView(
     }
 
     static EntryView admitted(OrderId orderId, long number, String receipt) {
-        return new EntryView(
-                Outcome.ADMITTED,
-                orderId,
-                number,
-                receipt,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null);
+        return of(Outcome.ADMITTED).orderId(orderId).number(number).receipt(receipt).build();
     }
 
     /// Shows an order of an allocation. It has no number and no receipt, because the order of
     /// arrival does not matter in an allocation.
-    static EntryView of(AllocationOrder draw) {
-        return new EntryView(
-                Outcome.ADMITTED,
-                draw.orderId(),
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null);
+    static EntryView inAllocation(AllocationOrder draw) {
+        return of(Outcome.ADMITTED).orderId(draw.orderId()).build();
     }
 
     static EntryView waitlisted(long position) {
-        return new EntryView(
-                Outcome.WAITLISTED,
-                null,
-                null,
-                null,
-                position,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null);
+        return of(Outcome.WAITLISTED).position(position).build();
     }
 
     static EntryView queued(long position, String ticket, Duration wait) {
-        return new EntryView(
-                Outcome.QUEUED,
-                null,
-                null,
-                null,
-                position,
-                ticket,
-                wait.toSeconds(),
-                null,
-                null,
-                null,
-                null,
-                null,
-                null);
+        return of(Outcome.QUEUED)
+                .position(position)
+                .ticket(ticket)
+                .retryAfter(wait.toSeconds())
+                .build();
     }
 
     static EntryView inBallot(
@@ -175,36 +113,29 @@ record EntryView(
             Instant drawAt,
             String lotReceipt) {
         var exclusion = entry.exclusion();
-        return new EntryView(
-                outcome,
-                orderId,
-                null,
-                null,
-                null,
-                null,
-                null,
-                drawAt,
-                lotReceipt,
-                items,
-                entry.acceptsFewer(),
-                exclusion == null ? null : Boolean.TRUE,
-                exclusion == null ? null : exclusion.reason());
+        return of(outcome)
+                .orderId(orderId)
+                .drawAt(drawAt)
+                .lotReceipt(lotReceipt)
+                .items(items)
+                .acceptsFewer(entry.acceptsFewer())
+                .excluded(exclusion == null ? null : Boolean.TRUE)
+                .exclusionReason(exclusion == null ? null : exclusion.reason())
+                .build();
     }
 
-    static EntryView inLottery(Instant drawAt, String lotReceipt) {
+    static EntryView inLottery(Instant drawAt, String lotReceipt, boolean acceptsFewer) {
+        return of(Outcome.IN_LOTTERY)
+                .drawAt(drawAt)
+                .lotReceipt(lotReceipt)
+                .acceptsFewer(acceptsFewer)
+                .build();
+    }
+
+    private static EntryViewBuilder of(Outcome outcome) {
         return new EntryView(
-                Outcome.IN_LOTTERY,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                drawAt,
-                lotReceipt,
-                null,
-                null,
-                null,
-                null);
+                        outcome, null, null, null, null, null, null, null, null, null, null, null,
+                        null)
+                .with();
     }
 }

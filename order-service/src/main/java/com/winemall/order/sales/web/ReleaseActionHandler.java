@@ -106,7 +106,7 @@ class ReleaseActionHandler implements CustomerActionHandler {
     }
 
     @Override
-    public void withdrawRequest(Sale release, Caller caller) {
+    public void cancelRequest(Sale release, Caller caller) {
         requests.remove(release.id(), caller.id());
         if (requests.find(release.id(), caller.id()).isPresent()) {
             throw new ProblemException(

@@ -12,6 +12,7 @@ import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SaleKind;
 import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.core.sale.Tier;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 /// @param ballot the rules and progress; ballots only
 /// @param now the server time, for countdowns that must not depend on the client's clock
 /// @param items the wines on offer
+@RecordBuilder
 record SaleView(
         SaleId id,
         @Nullable SaleKind kind,
@@ -54,7 +56,8 @@ record SaleView(
         @Nullable String lotteryHash,
         @Nullable BallotView ballot,
         Instant now,
-        @Nullable List<SaleItem> items) {
+        @Nullable List<SaleItem> items)
+        implements SaleViewBuilder.With {
 
     /// The protection against bots and duplicate accounts; absent if there is none.
     @JsonProperty
@@ -125,23 +128,14 @@ record SaleView(
                         Status.CLOSED);
         var leading =
                 Collections.min(items, Comparator.comparingInt(it -> order.indexOf(it.status)));
-        var first = items.getFirst();
-        return new SaleView(
-                first.id,
-                first.kind,
-                first.plan,
-                leading.status,
-                leading.reason,
-                first.available,
-                first.missing,
-                offer.cancellationMessage(),
-                first.remaining,
-                first.waiting,
-                first.unpaid,
-                first.lotteryHash,
-                ballot,
-                first.now,
-                items.stream().map(SaleView::asItem).toList());
+        return items.getFirst()
+                .with()
+                .status(leading.status)
+                .reason(leading.reason)
+                .cancellationMessage(offer.cancellationMessage())
+                .ballot(ballot)
+                .items(items.stream().map(SaleView::asItem).toList())
+                .build();
     }
 
     enum Status {

@@ -3,6 +3,7 @@ package com.winemall.order.sales.core.allocation;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param granted the units granted; null until the request is granted
 /// @param orderId the ID of the order for the granted units
+@RecordBuilder
 public record AllocationRequest(
         UUID id,
         SaleId saleId,
@@ -19,10 +21,11 @@ public record AllocationRequest(
         int quantity,
         Instant requestedAt,
         @Nullable Integer granted,
-        @Nullable OrderId orderId) {
+        @Nullable OrderId orderId)
+        implements AllocationRequestBuilder.With {
 
     public AllocationRequest granted(int units, OrderId order) {
-        return new AllocationRequest(id, saleId, customerId, quantity, requestedAt, units, order);
+        return with().granted(units).orderId(order).build();
     }
 
     public static AllocationRequest pending(

@@ -1,6 +1,7 @@
 package com.winemall.order.sales.core.allocation;
 
 import com.winemall.contracts.CustomerId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 /// A row of an allocation's list.
 ///
@@ -13,6 +14,7 @@ import com.winemall.contracts.CustomerId;
 /// @param declined whether the customer has declined the part of the share that is not taken yet
 /// @param removed whether the customer is not on the list, and only keeps what was ordered
 /// @param isFormerCustomer whether the customer has deleted the account
+@RecordBuilder
 public record Share(
         CustomerId customerId,
         int position,
@@ -20,7 +22,8 @@ public record Share(
         int requested,
         boolean declined,
         boolean removed,
-        boolean isFormerCustomer) {
+        boolean isFormerCustomer)
+        implements ShareBuilder.With {
 
     public static Share of(CustomerId customer, int position, int quantity) {
         return new Share(customer, position, quantity, 0, false, false, false);
@@ -29,43 +32,28 @@ public record Share(
     /// Returns this share with its position and quantity in a new list. If the quantity changes, an
     /// earlier decline no longer counts, so the customer can decide again.
     public Share listed(int at, int units) {
-        return new Share(
-                customerId,
-                at,
-                units,
-                requested,
-                declined && units == quantity,
-                false,
-                isFormerCustomer);
+        return with().position(at)
+                .quantity(units)
+                .declined(declined && units == quantity)
+                .removed(false)
+                .build();
     }
 
     /// @param taken the units in the customer's orders
     public Share unlisted(int at, int taken) {
-        return new Share(customerId, at, taken, 0, false, true, isFormerCustomer);
+        return with().position(at)
+                .quantity(taken)
+                .requested(0)
+                .declined(false)
+                .removed(true)
+                .build();
     }
 
     public Share ofFormerCustomer() {
-        return new Share(customerId, position, quantity, requested, declined, removed, true);
+        return withIsFormerCustomer(true);
     }
 
     public Share without(int units) {
-        return new Share(
-                customerId,
-                position,
-                quantity - units,
-                requested,
-                declined,
-                removed,
-                isFormerCustomer);
-    }
-
-    public Share requesting(int units) {
-        return new Share(
-                customerId, position, quantity, units, declined, removed, isFormerCustomer);
-    }
-
-    public Share declining(boolean declines) {
-        return new Share(
-                customerId, position, quantity, requested, declines, removed, isFormerCustomer);
+        return withQuantity(quantity - units);
     }
 }

@@ -4,6 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.core.sale.Sale;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// The chance of one entry for one wine.
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 ///   if the lot was the next one when units came back
 /// @param passed whether the lot can get nothing more, because its customer has won enough wines or
 ///   has deleted the account
+@RecordBuilder
 public record BallotLot(
         SaleId itemId,
         String score,
@@ -26,7 +28,8 @@ public record BallotLot(
         int won,
         int granted,
         boolean passed,
-        @Nullable OrderId orderId) {
+        @Nullable OrderId orderId)
+        implements BallotLotBuilder.With {
 
     /// Returns how many of the free units the customer takes.
     public int takesOf(int free) {
@@ -40,33 +43,18 @@ public record BallotLot(
     }
 
     public BallotLot winning(int prize) {
-        return new BallotLot(
-                itemId, score, customerId, units, acceptsFewer, place, prize, prize, false, null);
+        return granting(prize).withWon(prize);
     }
 
     public BallotLot granting(int quantity) {
-        return with(quantity, false, null);
+        return with().granted(quantity).passed(false).orderId(null).build();
     }
 
     public BallotLot passedOver() {
-        return with(0, true, null);
+        return granting(0).withPassed(true);
     }
 
     public BallotLot ordered(OrderId order) {
-        return with(granted, false, order);
-    }
-
-    private BallotLot with(int quantity, boolean isPassed, @Nullable OrderId order) {
-        return new BallotLot(
-                itemId,
-                score,
-                customerId,
-                units,
-                acceptsFewer,
-                place,
-                won,
-                quantity,
-                isPassed,
-                order);
+        return granting(granted).withOrderId(order);
     }
 }

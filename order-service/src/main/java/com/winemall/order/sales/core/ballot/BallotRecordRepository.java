@@ -40,7 +40,7 @@ public interface BallotRecordRepository {
     /// Returns whether the customer's account has been blocked at any moment since this time.
     boolean wasBlockedSince(CustomerId customer, Instant time);
 
-    void withdraw(Set<CustomerId> customers);
+    void cancelEntries(Set<CustomerId> customers);
 
     void append(BallotFileKind file, List<String> lines);
 

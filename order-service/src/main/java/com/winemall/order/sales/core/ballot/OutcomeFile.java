@@ -1,6 +1,7 @@
 package com.winemall.order.sales.core.ballot;
 
 import com.winemall.order.sales.core.sale.Shrinkage;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /// How far the file of a ballot's outcomes is written. `BallotOutcomePublisher` adds to it.
@@ -12,14 +13,16 @@ public record OutcomeFile(int lines, String lastHash, List<Wine> wines) {
     /// @param units the units that are free, held by lots, or written off by their orders
     /// @param writtenOff the total of the wine's [Shrinkage]
     /// @param soldAtPos the total of the wine's [Shrinkage]
-    public record Wine(int units, int writtenOff, int soldAtPos, boolean closed) {
+    @RecordBuilder
+    public record Wine(int units, int writtenOff, int soldAtPos, boolean closed)
+            implements OutcomeFileWineBuilder.With {
 
         public static Wine of(Shrinkage lost, int units, boolean closed) {
             return new Wine(units, lost.writtenOff(), lost.taken() + lost.shortfall(), closed);
         }
 
         public Wine without(int shelved) {
-            return new Wine(units - shelved, writtenOff, soldAtPos, closed);
+            return withUnits(units - shelved);
         }
     }
 }

@@ -78,6 +78,6 @@ sealed interface AdmissionRules permits ReleaseRules, AllocationRules, BallotRul
     /// product-service has released the leftover units.
     default void returned(int units) {}
 
-    /// Withdraws the offers to customers, because the sale is deleted.
-    Optional<SaleRejection> withdraw(String staff);
+    /// Revokes the offers to customers, because the sale is deleted.
+    Optional<SaleRejection> delete(String staff);
 }

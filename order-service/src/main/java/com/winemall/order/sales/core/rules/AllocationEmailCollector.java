@@ -16,7 +16,7 @@ final class AllocationEmailCollector {
 
     private final LockedOffer offer;
     private final Set<CustomerId> offered = new LinkedHashSet<>();
-    private final Set<CustomerId> withdrawn = new LinkedHashSet<>();
+    private final Set<CustomerId> revoked = new LinkedHashSet<>();
     private boolean areOffersDue;
     private boolean isReminderDue;
 
@@ -28,8 +28,8 @@ final class AllocationEmailCollector {
         offered.add(customer);
     }
 
-    void withdraw(CustomerId customer) {
-        withdrawn.add(customer);
+    void revoke(CustomerId customer) {
+        revoked.add(customer);
     }
 
     /// Lets the other items send their offers in this transaction, too.
@@ -46,7 +46,7 @@ final class AllocationEmailCollector {
         if (areOffersDue) {
             offer.items().forEach(it -> it.list().sendFirstOffers());
         }
-        withdrawn.forEach(this::writeWithdrawal);
+        revoked.forEach(this::writeRevocation);
         offered.forEach(this::writeOffer);
         if (isReminderDue) {
             offer.items().stream()
@@ -56,7 +56,7 @@ final class AllocationEmailCollector {
         }
     }
 
-    private void writeWithdrawal(CustomerId customer) {
+    private void writeRevocation(CustomerId customer) {
         var first = offer.first();
         var wine = offer.items().size() == 1 ? first.wine : null;
         addNotice(ticket ->

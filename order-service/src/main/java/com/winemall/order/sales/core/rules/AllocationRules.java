@@ -105,7 +105,7 @@ public final class AllocationRules implements AdmissionRules {
         var before = balances().shareOf(share.customerId());
         list.put(share);
         if (share.removed()) {
-            // This customer has an order. The email about a withdrawn offer would say that nothing
+            // This customer has an order. The email about a revoked offer would say that nothing
             // is owed.
             if (before != null && !before.removed()) {
                 list.log(Action.UNLISTED, share.customerId(), 0, staff);
@@ -126,7 +126,7 @@ public final class AllocationRules implements AdmissionRules {
         int fulfilled =
                 Math.min(given, share.requested() - balances().drawn(customer, Action.GRANTED));
         if (fulfilled > 0) {
-            list.put(share.requesting(share.requested() - fulfilled));
+            list.put(share.withRequested(share.requested() - fulfilled));
             list.log(Action.REQUESTED, customer, share.requested() - fulfilled, staff);
         }
     }
@@ -134,12 +134,12 @@ public final class AllocationRules implements AdmissionRules {
     private void unlist(CustomerId customer, String staff) {
         list.remove(customer);
         list.log(Action.UNLISTED, customer, 0, staff);
-        withdrawOffer(customer);
+        revokeOffer(customer);
     }
 
-    private void withdrawOffer(CustomerId customer) {
+    private void revokeOffer(CustomerId customer) {
         if (areOffersSent()) {
-            emails().withdraw(customer);
+            emails().revoke(customer);
         }
     }
 
@@ -236,7 +236,7 @@ public final class AllocationRules implements AdmissionRules {
         }
         var end = closed.postpone(sale.plan.endsAt(), since);
         for (var item : sale.offer.items()) {
-            item.offers = item.offers.countingFrom(closed.lastEnd());
+            item.offers = item.offers.withCountFrom(closed.lastEnd());
             if (end.isAfter(item.plan.endsAt())) {
                 item.list().setPlan(item.plan.between(item.plan.startsAt(), end));
                 item.list().notifyOfLaterEnd();
@@ -281,7 +281,7 @@ public final class AllocationRules implements AdmissionRules {
 
     void sendFirstOffers() {
         if (sale.status == SaleStatus.OPEN && sale.offers.sentAt() == null) {
-            sale.offers = sale.offers.sent(sale.now);
+            sale.offers = sale.offers.withSentAt(sale.now);
             list.log(Action.OPENED, null, balances().listed(), null);
             balances().shares().forEach(this::offer);
         }
@@ -370,7 +370,7 @@ public final class AllocationRules implements AdmissionRules {
     public void closeNow() {
         // Customers were promised more time. A cancellation has an email of its own.
         if (!sale.isOver() && sale.current().cancellation() == null) {
-            openShares().forEach(it -> withdrawOffer(it.customerId()));
+            openShares().forEach(it -> revokeOffer(it.customerId()));
         }
         var plan = sale.plan;
         setPlan(
@@ -406,7 +406,7 @@ public final class AllocationRules implements AdmissionRules {
     }
 
     @Override
-    public Optional<SaleRejection> withdraw(String staff) {
+    public Optional<SaleRejection> delete(String staff) {
         balances().shares().forEach(share -> unlist(share.customerId(), staff));
         return Optional.empty();
     }
@@ -424,7 +424,7 @@ public final class AllocationRules implements AdmissionRules {
     }
 
     private void setReminded(boolean reminded) {
-        sale.offer.items().forEach(it -> it.offers = it.offers.withReminder(reminded));
+        sale.offer.items().forEach(it -> it.offers = it.offers.withReminded(reminded));
     }
 
     /// An allocation shows its customers the times at which it really starts and ends.

@@ -1,13 +1,8 @@
 package com.winemall.order.sales.core.rules;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.AllotmentCommand;
-import com.winemall.contracts.product.AllotmentCommand.AllotStock;
-import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.product.AllotmentCommand.PromiseAllotment;
-import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
-import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReduced;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
@@ -18,25 +13,20 @@ import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.core.sale.SaleTimes;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/// Requests the units of a sale from product-service, and applies its replies. A resent command has
-/// the same id.
+/// Decides when a sale requests its units from product-service, and applies the replies.
 public record AllotmentRules(LockedSale sale) {
 
     void requestUnits() {
         if (sale.isOver()) {
             sale.closing().end();
         } else if (sale.status == SaleStatus.ALLOTTING) {
-            send(allotStock());
-        } else if (sale.now.isBefore(allotsAt())) {
-            earmark();
+            requests().send(requests().allotStock());
+        } else if (sale.now.isBefore(requests().allotsAt())) {
+            requests().earmark();
         } else {
-            allot();
+            requests().allot();
         }
     }
 
@@ -44,18 +34,18 @@ public record AllotmentRules(LockedSale sale) {
     public void resendRequest() {
         switch (sale.status) {
             case SCHEDULED -> {
-                newRequest();
-                earmark();
+                requests().newRequest();
+                requests().earmark();
             }
             case OPEN, CLOSING, SETTLED, KEPT -> {
                 sale.requests++;
-                sale.effects.commands().add(allotStock());
+                sale.effects.commands().add(requests().allotStock());
                 if (sale.shrinkage.reduction() > 0) {
-                    sale.effects.commands().add(reduceAllotment());
+                    sale.effects.commands().add(requests().reduceAllotment());
                 }
             }
-            case ALLOTTING -> sale.effects.commands().add(allotStock());
-            case RETURNING, CLOSED -> sale.effects.commands().add(returnAllotment());
+            case ALLOTTING -> sale.effects.commands().add(requests().allotStock());
+            case RETURNING, CLOSED -> sale.effects.commands().add(requests().returnAllotment());
         }
     }
 
@@ -85,7 +75,7 @@ public record AllotmentRules(LockedSale sale) {
             case StockAllotted allotted -> grown(allotted.quantity() - sale.shrinkage.units());
             case EarmarkSoldAtPos taken -> new PosSaleRules(sale).apply(taken);
             case AllotmentSoldAtPos taken -> new PosSaleRules(sale).apply(taken);
-            case AllotmentReduced _ -> sale.shrinkage = sale.shrinkage.asConfirmed();
+            case AllotmentReduced _ -> sale.shrinkage = sale.shrinkage.withConfirmed(true);
             case AllotmentRejected rejected ->
                     rejected(rejected.available() - sale.shrinkage.units());
             case AllotmentReturned returned -> {
@@ -105,17 +95,17 @@ public record AllotmentRules(LockedSale sale) {
             return taken.quantity() > sale.shrinkage.taken() + sale.shrinkage.shortfall();
         }
         return switch (sale.status) {
-            case SCHEDULED -> isReplyTo(reply, earmarkStock());
-            case ALLOTTING -> isReplyTo(reply, allotStock());
+            case SCHEDULED -> isReplyTo(reply, requests().earmarkStock());
+            case ALLOTTING -> isReplyTo(reply, requests().allotStock());
             case OPEN, CLOSING ->
                     reply instanceof StockAllotted
                             ? hasMoreUnits(reply)
                                     && (sale.status == SaleStatus.OPEN || sale.growsTo != null)
-                            : sale.growsTo != null && isReplyTo(reply, allotStock());
+                            : sale.growsTo != null && isReplyTo(reply, requests().allotStock());
             // Only an allocation keeps unsold units for long. Other sales return these with their
             // unsold units.
             case SETTLED, KEPT -> sale.stored().isAllocation() && hasMoreUnits(reply);
-            case RETURNING -> isReplyTo(reply, returnAllotment());
+            case RETURNING -> isReplyTo(reply, requests().returnAllotment());
             case CLOSED -> false;
         };
     }
@@ -135,9 +125,9 @@ public record AllotmentRules(LockedSale sale) {
     private void earmarked(int units) {
         sale.available = sale.available == null ? units : Math.max(sale.available, units);
         if (sale.available < sale.plan.quantity()) {
-            dueBeforeNextStage(SaleTimes.ALLOTMENT_RETRY_DELAY);
-        } else if (sale.now.isBefore(allotsAt())) {
-            sale.dueAt = allotsAt();
+            requests().dueBeforeNextStage(SaleTimes.ALLOTMENT_RETRY_DELAY);
+        } else if (sale.now.isBefore(requests().allotsAt())) {
+            sale.dueAt = requests().allotsAt();
         } else {
             requestUnits();
         }
@@ -168,10 +158,10 @@ public record AllotmentRules(LockedSale sale) {
         sale.available = units;
         if (sale.status == SaleStatus.ALLOTTING) {
             sale.status = SaleStatus.SCHEDULED;
-            sale.opensAt = opening();
+            sale.opensAt = requests().opening();
             // The reply about more units will carry the id of this command.
-            sale.effects.commands().add(earmarkStock());
-            dueBeforeNextStage(SaleTimes.ALLOTMENT_RETRY_DELAY);
+            sale.effects.commands().add(requests().earmarkStock());
+            requests().dueBeforeNextStage(SaleTimes.ALLOTMENT_RETRY_DELAY);
         } else {
             sale.growsTo = null;
             continueWithUnits();
@@ -186,97 +176,7 @@ public record AllotmentRules(LockedSale sale) {
         }
     }
 
-    /// An item that lacked units joins an open offer as soon as it has them.
-    private Instant allotsAt() {
-        return sale.offer.openItem().isPresent() ? Instant.EPOCH : sale.admission.allotsAt();
-    }
-
-    /// Returns the planned start, unless an operator has opened the other items earlier. That
-    /// changes the planned start of an allocation itself.
-    Instant opening() {
-        return sale.offer
-                .openItem()
-                .filter(it -> !it.stored().isAllocation())
-                .map(it -> it.opensAt)
-                .orElse(sale.plan.startsAt());
-    }
-
-    void earmark() {
-        sale.effects.commands().add(earmarkStock());
-        dueBeforeNextStage(SaleTimes.REPLY_TIMEOUT);
-    }
-
-    void allot() {
-        sale.status = SaleStatus.ALLOTTING;
-        sale.requests++;
-        send(allotStock());
-    }
-
-    void newRequest() {
-        sale.requests++;
-        sale.available = null;
-    }
-
-    void send(AllotmentCommand command) {
-        sale.effects.commands().add(command);
-        sale.dueAt = sale.now.plus(SaleTimes.REPLY_TIMEOUT);
-    }
-
-    /// Makes a planned sale due after a delay, but no later than its allotment or its end.
-    private void dueBeforeNextStage(Duration delay) {
-        var allotsAt = allotsAt();
-        sale.dueAt =
-                SaleTimes.earlier(
-                        sale.now.plus(delay),
-                        sale.now.isBefore(allotsAt) ? allotsAt : sale.plan.endsAt());
-    }
-
-    private AllotmentCommand earmarkStock() {
-        return new EarmarkStock(
-                new CommandId(sale.id + "/earmark/" + sale.requests),
-                sale.id,
-                sale.requests,
-                sale.plan.productId(),
-                sale.plan.quantity(),
-                otherOfferId(),
-                sale.swap);
-    }
-
-    AllotmentCommand allotStock() {
-        int quantity =
-                Objects.requireNonNullElse(sale.growsTo, sale.plan.quantity())
-                        + sale.shrinkage.units();
-        return new AllotStock(
-                new CommandId(sale.id + "/allotment/" + sale.requests),
-                sale.id,
-                sale.plan.productId(),
-                quantity,
-                sale.plan.price(),
-                otherOfferId());
-    }
-
-    /// Returns null for the first item, whose id is that of the offer.
-    private @Nullable SaleId otherOfferId() {
-        var offerId = sale.current().item().offerId();
-        return offerId.equals(sale.id) ? null : offerId;
-    }
-
-    AllotmentCommand reduceAllotment() {
-        return new ReduceAllotment(
-                new CommandId(sale.id + "/reduction/" + sale.shrinkage.reduction()),
-                sale.id,
-                sale.shrinkage.returned(),
-                sale.shrinkage.writtenOff(),
-                sale.shrinkage.reason());
-    }
-
-    /// Restates what was written off, so that it does not go on sale if this command arrives first.
-    AllotmentCommand returnAllotment() {
-        return new ReturnAllotment(
-                new CommandId(sale.id + "/return"),
-                sale.id,
-                sale.leftover.itemId(),
-                sale.shrinkage.writtenOff() == 0 ? null : sale.shrinkage.writtenOff(),
-                sale.swap);
+    private AllotmentRequestRules requests() {
+        return sale.requesting();
     }
 }

@@ -147,7 +147,7 @@ record BallotRules(LockedSale sale) implements AdmissionRules, GrantPolicy {
     }
 
     @Override
-    public Optional<SaleRejection> withdraw(String staff) {
+    public Optional<SaleRejection> delete(String staff) {
         return Optional.empty();
     }
 

@@ -119,7 +119,7 @@ public record CancellationRules(LockedSale sale) {
             // Its customers have yet to be notified.
             return Optional.of(new SaleRejection.StillOpen());
         }
-        var rejection = sale.admission.withdraw(staff);
+        var rejection = sale.admission.delete(staff);
         if (rejection.isEmpty()) {
             sale.deletedAt = sale.now;
             if (!sale.hasReturnedUnits()) {

@@ -43,7 +43,7 @@ public record ClosingRules(LockedSale sale) {
             admissionsStored();
             distributeLeftover();
         } else {
-            sale.allotment().send(sale.allotment().allotStock());
+            sale.requesting().send(sale.requesting().allotStock());
         }
     }
 
@@ -61,7 +61,7 @@ public record ClosingRules(LockedSale sale) {
     /// A release cannot take the leftover units of an allocation while it is getting its own units,
     /// or after its end.
     void distributeLeftover() {
-        new PosSaleRules(sale).reducePlan();
+        sale.deductPosSales();
         boolean isGranting = sale.cancellation == null && sale.grantPolicy.grant();
         var targetRelease = sale.leftover.itemId();
         var target =
@@ -94,6 +94,6 @@ public record ClosingRules(LockedSale sale) {
         }
         sale.status = SaleStatus.RETURNING;
         sale.growsTo = null;
-        sale.allotment().send(sale.allotment().returnAllotment());
+        sale.requesting().send(sale.requesting().returnAllotment());
     }
 }

@@ -139,7 +139,7 @@ public final class LockedBallot {
             begin(Step.LISTED);
         } else {
             var former = records.findDeleted(customersOf(entries));
-            records.withdraw(former);
+            records.cancelEntries(former);
             entries.stream()
                     .filter(it -> !former.contains(it.customerId()))
                     .forEach(file::addEntry);

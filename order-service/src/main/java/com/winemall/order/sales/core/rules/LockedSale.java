@@ -103,6 +103,10 @@ public final class LockedSale {
         return new AllotmentRules(this);
     }
 
+    AllotmentRequestRules requesting() {
+        return new AllotmentRequestRules(this);
+    }
+
     public ClosingRules closing() {
         return new ClosingRules(this);
     }
@@ -125,7 +129,7 @@ public final class LockedSale {
     public void schedule() {
         admission.planned();
         requests++;
-        allotment().earmark();
+        requesting().earmark();
     }
 
     /// Opens the sale now, or as soon as it has its units.
@@ -133,7 +137,7 @@ public final class LockedSale {
         var rejection =
                 isOver() ? SaleRejection.wrongStatus("The sale has ended") : admission.openNow();
         if (rejection.isEmpty() && status == SaleStatus.SCHEDULED) {
-            allotment().allot();
+            requesting().allot();
         } else if (rejection.isEmpty() && status == SaleStatus.OPEN) {
             advanceWhileOpen();
         }
@@ -149,7 +153,7 @@ public final class LockedSale {
                 admission.closeNow();
                 closing().end();
             }
-            case RETURNING, CLOSED -> effects.commands().add(allotment().returnAllotment());
+            case RETURNING, CLOSED -> effects.commands().add(requesting().returnAllotment());
             case CLOSING, SETTLED, KEPT -> {}
         }
     }
@@ -173,7 +177,7 @@ public final class LockedSale {
             case OPEN -> advanceWhileOpen();
             case CLOSING -> closing().continueClosing();
             case SETTLED -> closing().distributeLeftover();
-            case RETURNING -> allotment().send(allotment().returnAllotment());
+            case RETURNING -> requesting().send(requesting().returnAllotment());
             case KEPT, CLOSED ->
                     throw new IllegalStateException(id + " has nothing to do in " + status);
         }
@@ -192,18 +196,31 @@ public final class LockedSale {
             closing().end();
             return;
         }
-        new PosSaleRules(this).reducePlan();
+        deductPosSales();
         var next = admission.runDueSteps();
         if (shrinkage.shortfall() > 0) {
             next = earlier(next, now.plus(SaleTimes.RETURN_INTERVAL));
         }
         if (!shrinkage.confirmed()) {
-            effects.commands().add(allotment().reduceAllotment());
+            effects.commands().add(requesting().reduceAllotment());
         }
         if (growsTo != null) {
-            effects.commands().add(allotment().allotStock());
+            effects.commands().add(requesting().allotStock());
         }
         dueAt = current().awaitsUnits() ? earlier(next, now.plus(SaleTimes.REPLY_TIMEOUT)) : next;
+    }
+
+    /// Takes as many units sold at the POS out of the plan as is possible now.
+    void deductPosSales() {
+        int missing = Math.min(shrinkage.shortfall(), plan.quantity());
+        int units = missing == 0 ? 0 : admission.lose(missing);
+        if (units > 0) {
+            plan = plan.withQuantity(plan.quantity() - units);
+            shrinkage = shrinkage.leavingPlan(units);
+            if (growsTo != null) {
+                growsTo -= units;
+            }
+        }
     }
 
     /// Returns whether the sale was closed or its end has passed, even if the polling job is late.

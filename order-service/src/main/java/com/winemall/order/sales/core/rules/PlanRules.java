@@ -19,9 +19,9 @@ public record PlanRules(LockedSale sale) {
         }
         if (sale.status == SaleStatus.SCHEDULED) {
             sale.plan = next;
-            sale.opensAt = sale.allotment().opening();
-            sale.allotment().newRequest();
-            sale.allotment().earmark();
+            sale.opensAt = sale.requesting().opening();
+            sale.requesting().newRequest();
+            sale.requesting().earmark();
             return Optional.empty();
         }
         int fewer = sale.plan.quantity() - next.quantity();
@@ -30,7 +30,7 @@ public record PlanRules(LockedSale sale) {
         if (rejection.isEmpty() && sale.status == SaleStatus.OPEN) {
             if (fewer < 0) {
                 sale.growsTo = next.quantity();
-                sale.allotment().newRequest();
+                sale.requesting().newRequest();
             }
             sale.advanceWhileOpen();
         }
@@ -91,7 +91,7 @@ public record PlanRules(LockedSale sale) {
         if (rejection.isEmpty() && sale.status == SaleStatus.OPEN) {
             sale.advanceWhileOpen();
         } else if (rejection.isEmpty()) {
-            sale.effects.commands().add(sale.allotment().reduceAllotment());
+            sale.effects.commands().add(sale.requesting().reduceAllotment());
             sale.closing().reconsiderKeptUnits();
         }
         return rejection;

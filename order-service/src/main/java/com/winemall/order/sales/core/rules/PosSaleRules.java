@@ -16,9 +16,9 @@ record PosSaleRules(LockedSale sale) {
                             ? null
                             : Integer.valueOf(Math.min(sale.available, reply.quantity()));
         } else {
-            sale.allotment().newRequest();
+            sale.requesting().newRequest();
         }
-        sale.allotment().earmark();
+        sale.requesting().earmark();
     }
 
     /// A sale that does not know of its allotment yet follows when it opens.
@@ -26,22 +26,9 @@ record PosSaleRules(LockedSale sale) {
         sale.shrinkage = sale.shrinkage.soldAtPos(reply.quantity());
         switch (sale.status) {
             case OPEN -> sale.advanceWhileOpen();
-            case SETTLED -> reducePlan();
+            case SETTLED -> sale.deductPosSales();
             case KEPT -> sale.closing().distributeLeftover();
             case SCHEDULED, ALLOTTING, CLOSING, RETURNING, CLOSED -> {}
-        }
-    }
-
-    /// Takes as much of the shortfall out of the plan as is possible now.
-    void reducePlan() {
-        int missing = Math.min(sale.shrinkage.shortfall(), sale.plan.quantity());
-        int units = missing == 0 ? 0 : sale.admission.lose(missing);
-        if (units > 0) {
-            sale.plan = sale.plan.withQuantity(sale.plan.quantity() - units);
-            sale.shrinkage = sale.shrinkage.leavingPlan(units);
-            if (sale.growsTo != null) {
-                sale.growsTo -= units;
-            }
         }
     }
 }

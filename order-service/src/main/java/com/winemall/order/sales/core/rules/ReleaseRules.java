@@ -141,7 +141,7 @@ final class ReleaseRules implements AdmissionRules {
 
     /// Redis may have admissions that the database does not know yet.
     @Override
-    public Optional<SaleRejection> withdraw(String staff) {
+    public Optional<SaleRejection> delete(String staff) {
         return sale.status == SaleStatus.OPEN || sale.status == SaleStatus.CLOSING
                 ? Optional.of(new SaleRejection.StillOpen())
                 : Optional.empty();

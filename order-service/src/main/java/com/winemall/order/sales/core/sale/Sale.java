@@ -6,6 +6,7 @@ import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.orders.core.order.Placement;
 import com.winemall.order.orders.core.pricing.LineItem;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///   the reply to a new plan, and once the units are allotted
 /// @param dueAt when `LockedSale.handleDue` has something to do next
 /// @param deletedAt when the sale was soft-deleted, or null
+@RecordBuilder
 public record Sale(
         SaleId id,
         SaleKind kind,
@@ -40,7 +42,8 @@ public record Sale(
         @Nullable Instant dueAt,
         Instant createdAt,
         @Nullable Instant deletedAt,
-        Item item) {
+        Item item)
+        implements SaleBuilder.With {
 
     /// Creates a sale that has not requested units yet: see `LockedSale.schedule`.
     public static Sale planned(
@@ -140,25 +143,7 @@ public record Sale(
     /// Returns this sale without the due time, which changes often and which only the polling job
     /// reads.
     public Sale withoutDueTime() {
-        return new Sale(
-                id,
-                kind,
-                plan,
-                wine,
-                unitMl,
-                leftover,
-                status,
-                opensAt,
-                requests,
-                growsTo,
-                available,
-                shrinkage,
-                offers,
-                cancellation,
-                null,
-                createdAt,
-                deletedAt,
-                item);
+        return withDueAt(null);
     }
 
     /// The place of a sale in its [Offer].
@@ -173,25 +158,15 @@ public record Sale(
     /// @param ticket the notice counter, which keeps distinct notices from being deduplicated
     /// @param countFrom the time from which closed days have yet to extend the end; null means when
     ///   the offers were sent
+    @RecordBuilder
     public record Offers(
-            @Nullable Instant sentAt, boolean reminded, long ticket, @Nullable Instant countFrom) {
+            @Nullable Instant sentAt, boolean reminded, long ticket, @Nullable Instant countFrom)
+            implements SaleOffersBuilder.With {
 
         static final Offers NONE = new Offers(null, false, 0, null);
 
-        public Offers sent(Instant at) {
-            return new Offers(at, reminded, ticket, countFrom);
-        }
-
-        public Offers withReminder(boolean isSent) {
-            return new Offers(sentAt, isSent, ticket, countFrom);
-        }
-
         public Offers withNextTicket() {
-            return new Offers(sentAt, reminded, ticket + 1, countFrom);
-        }
-
-        public Offers countingFrom(Instant time) {
-            return new Offers(sentAt, reminded, ticket, time);
+            return withTicket(ticket + 1);
         }
     }
 }

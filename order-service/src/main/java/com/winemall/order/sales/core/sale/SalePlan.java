@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.ProductId;
 import com.winemall.settings.OfferedMethod;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 /// @param minimumBottles the minimum order size across the sale's wines, in bottles; 0 for no
 ///   minimum
 /// @param ballot the schedule and rules; ballots only
+@RecordBuilder
 public record SalePlan(
         String name,
         ProductId productId,
@@ -53,7 +55,8 @@ public record SalePlan(
         @JsonIgnore @Nullable String message,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OfferedMethod> paymentMethods,
         @JsonIgnore int minimumBottles,
-        @JsonIgnore @Nullable BallotTerms ballot) {
+        @JsonIgnore @Nullable BallotTerms ballot)
+        implements SalePlanBuilder.With {
 
     public static final int QUANTITY_MAX = 1_000_000;
     public static final int MESSAGE_LENGTH_MAX = 2_000;
@@ -101,50 +104,26 @@ public record SalePlan(
     }
 
     public SalePlan between(Instant start, Instant end) {
-        return new SalePlan(
-                name,
-                productId,
-                quantity,
-                price,
-                start,
-                end,
-                perCustomer,
-                hasWaitlist,
-                arrivalsPerSecond,
-                tiers,
-                paymentWindow,
-                safeguards,
-                message,
-                paymentMethods,
-                minimumBottles,
-                ballot);
+        return with().startsAt(start).endsAt(end).build();
     }
 
     /// Takes over those values of the other plan that can change while a release is open.
     public SalePlan adjustedTo(SalePlan other) {
-        return with(quantity, price, other.endsAt, other.paymentWindow, other.paymentMethods);
+        return with().endsAt(other.endsAt)
+                .paymentWindow(other.paymentWindow)
+                .paymentMethods(other.paymentMethods)
+                .build();
     }
 
     /// Returns the plan of another item of the same offer.
     public SalePlan forWine(
             ProductId wine, int units, @Nullable Long unitPrice, int limit, List<Tier> ownTiers) {
-        return new SalePlan(
-                name,
-                wine,
-                units,
-                unitPrice,
-                startsAt,
-                endsAt,
-                limit,
-                hasWaitlist,
-                arrivalsPerSecond,
-                ownTiers,
-                paymentWindow,
-                safeguards,
-                message,
-                paymentMethods,
-                minimumBottles,
-                ballot);
+        return with().productId(wine)
+                .quantity(units)
+                .price(unitPrice)
+                .perCustomer(limit)
+                .tiers(ownTiers)
+                .build();
     }
 
     /// Returns the shared terms of this plan with the wine and the numbers of another item. If the
@@ -160,41 +139,12 @@ public record SalePlan(
         return forWine(other.productId, other.quantity, other.price, other.perCustomer, itemTiers);
     }
 
-    public SalePlan withQuantity(int units) {
-        return with(units, price, endsAt, paymentWindow, paymentMethods);
-    }
-
     public SalePlan pricedAt(long unitPrice) {
-        return with(quantity, unitPrice, endsAt, paymentWindow, paymentMethods);
+        return withPrice(unitPrice);
     }
 
     /// Fills in the shop's payment window, unless the plan has its own.
     public SalePlan orPayableWithin(Duration ofShop) {
-        return paymentWindow == null ? with(quantity, price, endsAt, ofShop, paymentMethods) : this;
-    }
-
-    private SalePlan with(
-            int units,
-            @Nullable Long nextPrice,
-            Instant end,
-            @Nullable Duration window,
-            List<OfferedMethod> methods) {
-        return new SalePlan(
-                name,
-                productId,
-                units,
-                nextPrice,
-                startsAt,
-                end,
-                perCustomer,
-                hasWaitlist,
-                arrivalsPerSecond,
-                tiers,
-                window,
-                safeguards,
-                message,
-                methods,
-                minimumBottles,
-                ballot);
+        return paymentWindow == null ? withPaymentWindow(ofShop) : this;
     }
 }

@@ -1,5 +1,6 @@
 package com.winemall.order.sales.core.sale;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param taken the units sold at the point of sale
 /// @param shortfall the further units sold at the point of sale that the plan's quantity still
 ///   includes
+@RecordBuilder
 public record Shrinkage(
         int returned,
         int writtenOff,
@@ -21,7 +23,8 @@ public record Shrinkage(
         @Nullable Instant writtenOffAt,
         boolean confirmed,
         int taken,
-        int shortfall) {
+        int shortfall)
+        implements ShrinkageBuilder.With {
 
     static final Shrinkage NONE = new Shrinkage(0, 0, null, null, true, 0, 0);
 
@@ -35,32 +38,22 @@ public record Shrinkage(
     }
 
     public Shrinkage returning(int more) {
-        return new Shrinkage(
-                returned + more, writtenOff, reason, writtenOffAt, false, taken, shortfall);
+        return with().returned(returned + more).confirmed(false).build();
     }
 
     public Shrinkage writingOff(int more, String writeOffReason, Instant now) {
-        return new Shrinkage(
-                returned, writtenOff + more, writeOffReason, now, false, taken, shortfall);
-    }
-
-    public Shrinkage asConfirmed() {
-        return new Shrinkage(returned, writtenOff, reason, writtenOffAt, true, taken, shortfall);
+        return with().writtenOff(writtenOff + more)
+                .reason(writeOffReason)
+                .writtenOffAt(now)
+                .confirmed(false)
+                .build();
     }
 
     public Shrinkage soldAtPos(int total) {
-        return new Shrinkage(
-                returned, writtenOff, reason, writtenOffAt, confirmed, taken, total - taken);
+        return withShortfall(total - taken);
     }
 
     public Shrinkage leavingPlan(int units) {
-        return new Shrinkage(
-                returned,
-                writtenOff,
-                reason,
-                writtenOffAt,
-                confirmed,
-                taken + units,
-                shortfall - units);
+        return with().taken(taken + units).shortfall(shortfall - units).build();
     }
 }

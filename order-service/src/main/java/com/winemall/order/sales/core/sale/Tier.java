@@ -2,6 +2,7 @@ package com.winemall.order.sales.core.sale;
 
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.tokens.Grade;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
@@ -17,12 +18,14 @@ import org.jspecify.annotations.Nullable;
 /// @param quantity the units on sale until the next tier opens; defaults to all remaining units
 /// @param perCustomer the purchase limit per customer, in units; defaults to the release's limit
 /// @param groupId the eligible customer group's ID, instead of a grade
+@RecordBuilder
 public record Tier(
         @Nullable Grade grade,
         @NotNull Instant opensAt,
         @Nullable @Min(1) @Max(SalePlan.QUANTITY_MAX) Integer quantity,
         @Nullable @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer perCustomer,
-        @Nullable UUID groupId) {
+        @Nullable UUID groupId)
+        implements TierBuilder.With {
 
     boolean includes(Eligibility customer) {
         if (groupId != null) {
@@ -33,11 +36,10 @@ public record Tier(
 
     /// Returns this tier with the numbers of another wine.
     public Tier with(@Nullable Integer units, @Nullable Integer limit) {
-        return new Tier(grade, opensAt, units, limit, groupId);
+        return with().quantity(units).perCustomer(limit).build();
     }
 
     Tier inMicros() {
-        return new Tier(
-                grade, opensAt.truncatedTo(ChronoUnit.MICROS), quantity, perCustomer, groupId);
+        return withOpensAt(opensAt.truncatedTo(ChronoUnit.MICROS));
     }
 }

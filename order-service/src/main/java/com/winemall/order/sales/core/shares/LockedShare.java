@@ -70,7 +70,7 @@ public final class LockedShare {
         if (rejection.isPresent()) {
             return new AllocationOrderResult.Rejected(rejection.get());
         }
-        open().forEach(it -> it.list.put(it.share().declining(false)));
+        open().forEach(it -> it.list.put(it.share().withDeclined(false)));
         var first = requested.getFirst();
         var order =
                 first.list.place(
@@ -137,7 +137,7 @@ public final class LockedShare {
     private Optional<SaleRejection> declineAll(List<Part> declined) {
         for (var part : declined) {
             if (part.isOpen() && !part.share().declined()) {
-                part.list.put(part.share().declining(true));
+                part.list.put(part.share().withDeclined(true));
                 part.list.log(Action.DECLINED, part.customer, part.remaining(), null);
             }
         }
@@ -157,7 +157,7 @@ public final class LockedShare {
                 checkOffered(List.of(part))
                         .filter(it -> quantity > 0 || !(it instanceof SaleRejection.Ended));
         if (rejection.isEmpty() && part.share().requested() != quantity) {
-            part.list.put(part.share().requesting(quantity));
+            part.list.put(part.share().withRequested(quantity));
             part.list.log(Action.REQUESTED, part.customer, quantity, null);
         }
         return rejection;

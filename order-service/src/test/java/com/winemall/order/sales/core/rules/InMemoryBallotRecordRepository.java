@@ -89,7 +89,7 @@ public class InMemoryBallotRecordRepository implements BallotRecordRepository {
     }
 
     @Override
-    public void withdraw(Set<CustomerId> customers) {
+    public void cancelEntries(Set<CustomerId> customers) {
         entries.values().removeIf(it -> customers.contains(it.customerId()));
     }
 

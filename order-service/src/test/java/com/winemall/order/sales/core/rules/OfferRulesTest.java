@@ -243,7 +243,7 @@ class OfferRulesTest {
         plan(SaleKind.RELEASE, RED, WHITE);
 
         assertThat(offer.items())
-                .map(it -> ((AllotStock) it.allotment().allotStock()).offerId())
+                .map(it -> ((AllotStock) it.requesting().allotStock()).offerId())
                 .containsExactly(null, ID);
     }
 
@@ -260,7 +260,7 @@ class OfferRulesTest {
     }
 
     private static void allot(LockedSale item) {
-        var requested = item.allotment().allotStock().commandId();
+        var requested = item.requesting().allotStock().commandId();
         item.allotment()
                 .apply(new StockAllotted(requested, item.id, 5, PRICE, StoredSale.TITLE, null));
     }

@@ -52,7 +52,7 @@ class AllocationBalancesTest {
     }
 
     private static Share request(CustomerId customer, int position, int units) {
-        return Share.of(customer, position, 0).requesting(units);
+        return Share.of(customer, position, 0).withRequested(units);
     }
 
     @Test
