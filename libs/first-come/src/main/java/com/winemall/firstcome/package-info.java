@@ -7,7 +7,7 @@
 /// stores its entries.
 ///
 /// Start reading in `admission`, and continue in `reconciliation`. Both work with the values of
-/// `pool`, on `redis` and `postgres`.
+/// `pool` and `rows`, on `redis` and `postgres`.
 @NullMarked
 package com.winemall.firstcome;
 

@@ -1,6 +1,6 @@
 package com.winemall.firstcome;
 
-import com.winemall.firstcome.pool.AdmissionState;
+import com.winemall.firstcome.rows.AdmissionState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -12,7 +12,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OfflinePaymentRules.NewEntry;
-import com.winemall.order.sales.StaffDecisionRepository;
+import com.winemall.order.sales.conflicts.StaffDecisionRepository;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.database.commit.AfterCommit;
 import com.winemall.starter.web.Caller;

@@ -3,6 +3,7 @@ package com.winemall.order.sales;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.contracts.SaleId;
+import com.winemall.firstcome.pool.ItemKey;
 import com.winemall.order.orders.SalePaymentMethodLookup;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
@@ -44,6 +45,11 @@ public class SaleCache implements ChannelListener, SalePaymentMethodLookup {
     public Optional<Offer> findOffer(SaleId id) {
         return offers.get(
                 id, _ -> sales.findOffer(id).filter(it -> it.first().deletedAt() == null));
+    }
+
+    /// Returns the item of a release to which an admission belongs.
+    public Sale releaseOf(ItemKey item) {
+        return findOffer(new SaleId(item.poolId())).orElseThrow().itemAt(item.item());
     }
 
     @Override

@@ -8,23 +8,16 @@ import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.order.orders.OrderChangeService;
-import com.winemall.order.orders.PackSizeRepository;
-import com.winemall.order.orders.PlaceOrderHandler;
-import com.winemall.order.orders.ShopCalendar;
-import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.sales.core.rules.LockedOffer;
 import com.winemall.order.sales.core.rules.LockedSale;
 import com.winemall.order.sales.core.sale.Leftover;
 import com.winemall.order.sales.core.sale.Offer;
-import com.winemall.order.sales.core.sale.ReleasePoolService;
 import com.winemall.order.sales.core.sale.Sale;
-import com.winemall.order.sales.core.sale.SaleContext;
 import com.winemall.order.sales.core.sale.SaleEffects;
 import com.winemall.order.sales.core.sale.SaleKind;
 import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.core.shares.LockedShare;
 import com.winemall.order.sales.core.shares.LockedShares;
-import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.outbox.Outbox;
@@ -52,37 +45,25 @@ public class SaleChangeService {
 
     private final SaleRepository sales;
     private final SaleCache cache;
-    private final ReleasePoolService pools;
+    private final SaleContextFactory contexts;
     private final OrderChangeService orderChanges;
-    private final PlaceOrderHandler placeHandler;
-    private final PackSizeRepository packSizes;
     private final Outbox outbox;
-    private final ShopCalendar calendar;
-    private final CurrentSettings settings;
     private final IdGenerator ids;
     private final Clock clock;
 
     SaleChangeService(
             SaleRepository sales,
             SaleCache cache,
-            ReleasePoolService pools,
+            SaleContextFactory contexts,
             OrderChangeService orderChanges,
-            PlaceOrderHandler placeHandler,
-            PackSizeRepository packSizes,
             Outbox outbox,
-            ShopCalendar calendar,
-            CurrentSettings settings,
             IdGenerator ids,
             Clock clock) {
         this.sales = sales;
         this.cache = cache;
-        this.pools = pools;
+        this.contexts = contexts;
         this.orderChanges = orderChanges;
-        this.placeHandler = placeHandler;
-        this.packSizes = packSizes;
         this.outbox = outbox;
-        this.calendar = calendar;
-        this.settings = settings;
         this.ids = ids;
         this.clock = clock;
     }
@@ -146,7 +127,9 @@ public class SaleChangeService {
                 .map(offer -> {
                     var shares =
                             new LockedShares(
-                                    offer, item -> sales.balancesOf(item, customers), context());
+                                    offer,
+                                    item -> sales.balancesOf(item, customers),
+                                    contexts.create());
                     var result = rules.apply(shares);
                     place(offer.items().stream().map(shares::effectsOf).toList());
                     offer.items().forEach(item -> store(item, shares.effectsOf(item)));
@@ -248,7 +231,7 @@ public class SaleChangeService {
 
     /// The orders of all items are stored before the other effects, which may name them.
     private <R> R decide(Offer before, Function<LockedOffer, R> rule) {
-        var locked = new LockedOffer(before, sales::recordsOf, context());
+        var locked = new LockedOffer(before, sales::recordsOf, contexts.create());
         var result = rule.apply(locked);
         locked.finish();
         var items = locked.toStore();
@@ -288,18 +271,6 @@ public class SaleChangeService {
                     .addKeyValue("to", after.status())
                     .log("sale status changed");
         }
-    }
-
-    private SaleContext context() {
-        return new SaleContext(
-                clock.instant(),
-                ids::next,
-                OrderTimes.STANDARD,
-                pools,
-                placeHandler::unitsAllowed,
-                packSizes::of,
-                calendar.closedDays(),
-                settings.get().timesToPay().unattendedPaymentWindow());
     }
 
     private void place(List<SaleEffects> effects) {

@@ -15,7 +15,9 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Stored sales. Only [SaleChangeService] locks and writes them.
+/// Stored sales. Only [SaleChangeService] locks and writes them. This is an interface because its
+/// implementation uses the repositories of releases, allocations and ballots, whose packages depend
+/// on this one.
 public interface SaleRepository {
 
     /// Inserts a sale, or updates one that is locked.
@@ -34,6 +36,10 @@ public interface SaleRepository {
     /// Locks the shares of these customers in the order of their ids, and keeps the sale from
     /// changing. Other shares can be locked at the same time.
     Optional<Offer> lockShares(SaleId id, Set<CustomerId> customers);
+
+    /// Keeps an allocation or a ballot from being locked until the end of the transaction. Other
+    /// transactions can do the same meanwhile.
+    void preventChanges(SaleId offer);
 
     /// Returns these customers' part of the list of an allocation.
     AllocationBalances balancesOf(SaleId id, Set<CustomerId> customers);

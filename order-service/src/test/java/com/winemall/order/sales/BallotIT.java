@@ -22,6 +22,7 @@ import com.winemall.firstcome.pool.Lottery;
 import com.winemall.order.Concurrently;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.sales.ballot.BallotRepository;
 import com.winemall.order.sales.core.ballot.BallotLot;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;

@@ -1,10 +1,10 @@
 package com.winemall.firstcome.admission;
 
-import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.ItemKey;
-import com.winemall.firstcome.pool.UnsyncedEnd;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
+import com.winemall.firstcome.rows.AdmissionState;
+import com.winemall.firstcome.rows.UnsyncedEnd;
 import com.winemall.starter.database.commit.AfterCommit;
 import java.time.Clock;
 import java.util.Collection;

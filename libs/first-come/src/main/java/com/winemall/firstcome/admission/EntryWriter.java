@@ -1,12 +1,9 @@
 package com.winemall.firstcome.admission;
 
 import com.winemall.firstcome.pool.Admission;
-import com.winemall.firstcome.pool.AdmissionRow;
-import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.ItemKey;
 import com.winemall.firstcome.pool.PoolOwner;
-import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.StreamEntry;
@@ -15,6 +12,9 @@ import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.postgres.LotRepository;
 import com.winemall.firstcome.redis.PoolScriptClient;
+import com.winemall.firstcome.rows.AdmissionRow;
+import com.winemall.firstcome.rows.AdmissionState;
+import com.winemall.firstcome.rows.PoolRow;
 import com.winemall.starter.Outage;
 import com.winemall.starter.database.commit.AfterCommit;
 import com.winemall.starter.database.commit.CommitOwner;

@@ -2,12 +2,12 @@ package com.winemall.firstcome.admission;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.winemall.firstcome.pool.CountPerSecond;
 import com.winemall.firstcome.pool.PoolStatistics;
 import com.winemall.firstcome.pool.PoolStatistics.PoolSecond;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.redis.PoolScriptClient;
+import com.winemall.firstcome.rows.CountPerSecond;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import java.time.Duration;

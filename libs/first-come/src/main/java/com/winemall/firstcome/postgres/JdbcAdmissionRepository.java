@@ -7,11 +7,11 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 
 import com.winemall.firstcome.pool.Admission;
-import com.winemall.firstcome.pool.AdmissionRow;
-import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.ItemKey;
-import com.winemall.firstcome.pool.PoolSequences;
-import com.winemall.firstcome.pool.UnsyncedEnd;
+import com.winemall.firstcome.rows.AdmissionRow;
+import com.winemall.firstcome.rows.AdmissionState;
+import com.winemall.firstcome.rows.PoolSequences;
+import com.winemall.firstcome.rows.UnsyncedEnd;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -4,12 +4,12 @@ import static com.winemall.starter.database.jdbc.SqlArrays.longs;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.firstcome.pool.CountPerSecond;
 import com.winemall.firstcome.pool.ItemKey;
-import com.winemall.firstcome.pool.ItemRow;
-import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
+import com.winemall.firstcome.rows.CountPerSecond;
+import com.winemall.firstcome.rows.ItemRow;
+import com.winemall.firstcome.rows.PoolRow;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package com.winemall.firstcome.reconciliation;
 
 import com.winemall.firstcome.pool.Admission;
-import com.winemall.firstcome.pool.AdmissionRow;
-import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.PoolOwner;
-import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.redis.PoolScriptClient;
+import com.winemall.firstcome.rows.AdmissionRow;
+import com.winemall.firstcome.rows.AdmissionState;
+import com.winemall.firstcome.rows.PoolRow;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;

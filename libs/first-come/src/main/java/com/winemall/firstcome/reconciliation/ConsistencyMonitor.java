@@ -1,9 +1,9 @@
 package com.winemall.firstcome.reconciliation;
 
 import com.winemall.firstcome.pool.FirstComeLimits;
-import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.redis.RedisPool;
+import com.winemall.firstcome.rows.PoolRow;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;

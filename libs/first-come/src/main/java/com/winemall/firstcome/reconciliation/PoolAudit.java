@@ -1,8 +1,8 @@
 package com.winemall.firstcome.reconciliation;
 
-import com.winemall.firstcome.pool.ItemRow;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.redis.RedisPool;
+import com.winemall.firstcome.rows.ItemRow;
 import java.util.UUID;
 
 /// A comparison of one pool item's counts in Redis and PostgreSQL.

@@ -1,13 +1,13 @@
 package com.winemall.firstcome.reconciliation;
 
 import com.winemall.firstcome.pool.ItemKey;
-import com.winemall.firstcome.pool.ItemRow;
-import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.firstcome.redis.RedisPool;
+import com.winemall.firstcome.rows.ItemRow;
+import com.winemall.firstcome.rows.PoolRow;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package com.winemall.firstcome.reconciliation;
 
 import com.winemall.firstcome.admission.DirtyPoolQueue;
 import com.winemall.firstcome.pool.FirstComeLimits;
-import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.redis.PoolScriptClient;
+import com.winemall.firstcome.rows.PoolRow;
 import com.winemall.starter.Worker;
 import java.time.Clock;
 import java.time.Duration;

@@ -2,8 +2,6 @@ package com.winemall.firstcome.reconciliation;
 
 import com.winemall.firstcome.admission.DirtyPoolQueue;
 import com.winemall.firstcome.pool.ItemKey;
-import com.winemall.firstcome.pool.ItemRow;
-import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.PoolView;
@@ -12,6 +10,8 @@ import com.winemall.firstcome.postgres.JdbcAdmissionRepository.Sums;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.reconciliation.PoolAudit.Side;
 import com.winemall.firstcome.redis.PoolScriptClient;
+import com.winemall.firstcome.rows.ItemRow;
+import com.winemall.firstcome.rows.PoolRow;
 import com.winemall.starter.database.commit.AfterCommit;
 import java.time.Instant;
 import java.util.ArrayList;

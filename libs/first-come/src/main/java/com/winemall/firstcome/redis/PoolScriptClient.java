@@ -1,18 +1,18 @@
 package com.winemall.firstcome.redis;
 
 import com.winemall.firstcome.pool.Admission;
-import com.winemall.firstcome.pool.AdmissionRow;
-import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.Arrival;
 import com.winemall.firstcome.pool.BacklogEntry;
-import com.winemall.firstcome.pool.CountPerSecond;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.Lot;
-import com.winemall.firstcome.pool.PoolRow;
-import com.winemall.firstcome.pool.PoolSequences;
 import com.winemall.firstcome.pool.StreamEntry;
-import com.winemall.firstcome.pool.UnsyncedEnd;
 import com.winemall.firstcome.pool.WaitlistPosition;
+import com.winemall.firstcome.rows.AdmissionRow;
+import com.winemall.firstcome.rows.AdmissionState;
+import com.winemall.firstcome.rows.CountPerSecond;
+import com.winemall.firstcome.rows.PoolRow;
+import com.winemall.firstcome.rows.PoolSequences;
+import com.winemall.firstcome.rows.UnsyncedEnd;
 import com.winemall.redis.FailoverRedisClient;
 import com.winemall.starter.IdGenerator;
 import java.io.IOException;

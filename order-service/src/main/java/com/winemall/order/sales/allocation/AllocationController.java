@@ -4,17 +4,16 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.sales.AllocationRepository;
 import com.winemall.order.sales.RunSaleHandler;
 import com.winemall.order.sales.SaleRepository;
-import com.winemall.order.sales.StoryRepository;
 import com.winemall.order.sales.core.sale.Leftover;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SaleKind;
 import com.winemall.order.sales.core.sale.SaleStatus;
+import com.winemall.order.sales.story.StoryRepository;
 import com.winemall.order.sales.web.SaleFinder;
-import com.winemall.order.sales.web.SaleViewAssembler;
+import com.winemall.order.sales.web.SaleProblemMapper;
 import com.winemall.starter.clients.api.SaleStory;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
@@ -48,7 +47,7 @@ class AllocationController {
     private final StoryRepository stories;
     private final SaleFinder saleFinder;
     private final RunSaleHandler runHandler;
-    private final SaleViewAssembler views;
+    private final SaleProblemMapper problemMapper;
     private final Clock clock;
 
     AllocationController(
@@ -57,14 +56,14 @@ class AllocationController {
             StoryRepository stories,
             SaleFinder saleFinder,
             RunSaleHandler runHandler,
-            SaleViewAssembler views,
+            SaleProblemMapper problemMapper,
             Clock clock) {
         this.allocations = allocations;
         this.sales = sales;
         this.stories = stories;
         this.saleFinder = saleFinder;
         this.runHandler = runHandler;
-        this.views = views;
+        this.problemMapper = problemMapper;
         this.clock = clock;
     }
 
@@ -186,7 +185,7 @@ class AllocationController {
             @Valid @RequestBody Leftover body) {
         var allocation = SaleFinder.itemOf(saleFinder.allocation(id), productId);
         var leftover = saleFinder.requireValid(body, allocation.plan(), "");
-        views.saleOrThrow(id, runHandler.choose(allocation.id(), leftover));
+        problemMapper.saleOrThrow(id, runHandler.choose(allocation.id(), leftover));
         return find(id);
     }
 

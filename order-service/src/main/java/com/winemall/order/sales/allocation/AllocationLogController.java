@@ -1,7 +1,6 @@
 package com.winemall.order.sales.allocation;
 
-import com.winemall.order.sales.AllocationRepository;
-import com.winemall.order.sales.AllocationRepository.LoggedAction;
+import com.winemall.order.sales.allocation.AllocationRepository.LoggedAction;
 import com.winemall.order.sales.web.SaleFinder;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;

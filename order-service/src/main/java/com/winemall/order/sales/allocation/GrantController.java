@@ -7,15 +7,11 @@ import com.winemall.order.sales.core.allocation.AllocationOrder;
 import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.web.SaleFinder;
 import com.winemall.order.sales.web.SaleProblem;
-import com.winemall.order.sales.web.SaleViewAssembler;
+import com.winemall.order.sales.web.SaleProblemMapper;
 import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.HolidayCache;
-import com.winemall.order.shop.UserClient;
-import com.winemall.order.shop.UserClient.User;
-import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
-import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
@@ -53,9 +49,8 @@ class GrantController {
 
     private final SaleFinder saleFinder;
     private final SaleChangeService saleChanges;
-    private final SaleViewAssembler views;
-    private final AgeCheck age;
-    private final UserClient users;
+    private final SaleProblemMapper problemMapper;
+    private final GranteeFinder grantees;
     private final IdempotencyService idempotency;
     private final HolidayCache holidays;
     private final DataLossGate dataLossGate;
@@ -63,17 +58,15 @@ class GrantController {
     GrantController(
             SaleFinder saleFinder,
             SaleChangeService saleChanges,
-            SaleViewAssembler views,
-            AgeCheck age,
-            UserClient users,
+            SaleProblemMapper problemMapper,
+            GranteeFinder grantees,
             IdempotencyService idempotency,
             HolidayCache holidays,
             DataLossGate dataLossGate) {
         this.saleFinder = saleFinder;
         this.saleChanges = saleChanges;
-        this.views = views;
-        this.age = age;
-        this.users = users;
+        this.problemMapper = problemMapper;
+        this.grantees = grantees;
         this.idempotency = idempotency;
         this.holidays = holidays;
         this.dataLossGate = dataLossGate;
@@ -111,24 +104,13 @@ class GrantController {
             @Valid @RequestBody NewGrant body) {
         holidays.requireOpen();
         dataLossGate.requireNoDataLoss();
-        var user =
-                users
-                        .withEmails(
-                                List.of(body.email().strip()),
-                                request.getHeader(HttpHeaders.AUTHORIZATION))
-                        .stream()
-                        .filter(User::emailConfirmed)
-                        .findAny()
-                        .orElseThrow(() ->
-                                ProblemException.invalid(
-                                        "email", "must be the confirmed address of a user"));
-        age.requireForOrdering(user.adult(), "The customer's age has not been verified");
+        var customer = grantees.find(body.email(), request.getHeader(HttpHeaders.AUTHORIZATION));
         return idempotency.once(
                 caller,
                 request,
                 productId == null ? body : List.of(productId, body),
                 () -> {
-                    var draw = place(id, productId, user.id(), body.quantity(), caller);
+                    var draw = place(id, productId, customer, body.quantity(), caller);
                     return ResponseEntity.created(URI.create("/api/orders/" + draw.orderId()))
                             .body(ShareOrder.of(draw));
                 });
@@ -140,7 +122,7 @@ class GrantController {
                 .change(
                         SaleFinder.itemOf(saleFinder.allocation(id), productId).id(),
                         it ->
-                                views.orderOrThrow(
+                                problemMapper.orderOrThrow(
                                         it.current(),
                                         it.list().grantManually(customer, units, staff.name())))
                 .orElseThrow(() -> SaleProblem.notFound(id));

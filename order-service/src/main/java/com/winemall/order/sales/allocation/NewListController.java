@@ -6,7 +6,7 @@ import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.web.SaleFinder;
 import com.winemall.order.sales.web.SaleProblem;
-import com.winemall.order.sales.web.SaleViewAssembler;
+import com.winemall.order.sales.web.SaleProblemMapper;
 import com.winemall.order.shop.UserClient;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoiceService;
@@ -44,19 +44,19 @@ class NewListController {
 
     private final SaleFinder saleFinder;
     private final SaleChangeService saleChanges;
-    private final SaleViewAssembler views;
+    private final SaleProblemMapper problemMapper;
     private final UserClient users;
     private final ColumnChoiceService choices;
 
     NewListController(
             SaleFinder saleFinder,
             SaleChangeService saleChanges,
-            SaleViewAssembler views,
+            SaleProblemMapper problemMapper,
             UserClient users,
             ColumnChoiceService choices) {
         this.saleFinder = saleFinder;
         this.saleChanges = saleChanges;
-        this.views = views;
+        this.problemMapper = problemMapper;
         this.users = users;
         this.choices = choices;
     }
@@ -217,7 +217,7 @@ class NewListController {
             Offer offer, CheckedList list, NewAllocationList.RejectedColumn column) {
         return column.rejection() instanceof SaleRejection.LessThanTaken(int row, int taken)
                 ? list.lessThanTaken(row, column.index(), taken)
-                : views.problem(offer.items().get(column.index()), column.rejection());
+                : problemMapper.problem(offer.items().get(column.index()), column.rejection());
     }
 
     /// A row of a new allocation list. Validation errors identify the row by number.

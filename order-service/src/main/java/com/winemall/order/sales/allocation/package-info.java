@@ -1,4 +1,4 @@
-/// The HTTP API that only allocations have: their lists, their logs and a customer's shares.
+/// Allocations: their lists, their logs and the customers' shares.
 @NullMarked
 package com.winemall.order.sales.allocation;
 

@@ -1,6 +1,5 @@
-/// The entries of customers to sales. In a release, `com.winemall.firstcome` admits the customers,
-/// and this package places an order for each admission. The entries to allocations and ballots are
-/// decided in PostgreSQL.
+/// The endpoints with which customers take part in a sale of any kind. They pass each request to
+/// `release`, `allocation` or `ballot`.
 @NullMarked
 package com.winemall.order.sales.entry;
 

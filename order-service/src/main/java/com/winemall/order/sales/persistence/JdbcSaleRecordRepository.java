@@ -3,11 +3,13 @@ package com.winemall.order.sales.persistence;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
+import com.winemall.order.sales.allocation.AllocationRepository;
 import com.winemall.order.sales.core.allocation.AllocationRequest;
 import com.winemall.order.sales.core.ballot.BallotRecordRepository;
 import com.winemall.order.sales.core.rules.SaleRecordRepository;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.core.shares.AllocationBalances;
+import com.winemall.order.sales.release.AllocationRequestRepository;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.List;
 import java.util.Set;
@@ -19,8 +21,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 record JdbcSaleRecordRepository(
         SaleId id,
         JdbcClient jdbc,
-        JdbcAllocationRepository allocations,
-        JdbcAllocationRequestRepository requests,
+        AllocationRepository allocations,
+        AllocationRequestRepository requests,
         BallotRecordRepository ballot)
         implements SaleRecordRepository {
 

@@ -7,6 +7,8 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.SaleRepository;
+import com.winemall.order.sales.allocation.AllocationRepository;
+import com.winemall.order.sales.ballot.BallotRepository;
 import com.winemall.order.sales.core.rules.SaleRecordRepository;
 import com.winemall.order.sales.core.sale.Leftover;
 import com.winemall.order.sales.core.sale.Offer;
@@ -18,6 +20,7 @@ import com.winemall.order.sales.core.sale.SaleKind;
 import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.core.sale.Shrinkage;
 import com.winemall.order.sales.core.shares.AllocationBalances;
+import com.winemall.order.sales.release.AllocationRequestRepository;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlTable;
 import java.time.Instant;
@@ -88,15 +91,15 @@ class JdbcSaleRepository implements SaleRepository {
     private static final int LIST_LOCKS = 151;
 
     private final JdbcClient jdbc;
-    private final JdbcAllocationRepository allocations;
-    private final JdbcAllocationRequestRepository requests;
-    private final JdbcBallotRepository ballots;
+    private final AllocationRepository allocations;
+    private final AllocationRequestRepository requests;
+    private final BallotRepository ballots;
 
     JdbcSaleRepository(
             JdbcClient jdbc,
-            JdbcAllocationRepository allocations,
-            JdbcAllocationRequestRepository requests,
-            JdbcBallotRepository ballots) {
+            AllocationRepository allocations,
+            AllocationRequestRepository requests,
+            BallotRepository ballots) {
         this.jdbc = jdbc;
         this.allocations = allocations;
         this.requests = requests;
@@ -158,11 +161,16 @@ class JdbcSaleRepository implements SaleRepository {
         locked.stream()
                 .map(Offer::first)
                 .filter(sale -> !sale.isRelease())
-                .forEach(sale -> lockList(jdbc, "pg_advisory_xact_lock", sale.id()));
+                .forEach(sale -> lockList("pg_advisory_xact_lock", sale.id()));
         return locked;
     }
 
-    static void lockList(JdbcClient jdbc, String function, SaleId id) {
+    @Override
+    public void preventChanges(SaleId offer) {
+        lockList("pg_advisory_xact_lock_shared", offer);
+    }
+
+    private void lockList(String function, SaleId id) {
         jdbc.sql("select %s(:space, :id)".formatted(function))
                 .param("space", LIST_LOCKS)
                 .param("id", id.value().hashCode())
@@ -177,7 +185,7 @@ class JdbcSaleRepository implements SaleRepository {
 
     @Override
     public Optional<Offer> lockShares(SaleId id, Set<CustomerId> customers) {
-        lockList(jdbc, "pg_advisory_xact_lock_shared", id);
+        preventChanges(id);
         var offer = findOffer(id);
         offer.ifPresent(
                 it -> it.items().forEach(item -> allocations.lockShares(item.id(), customers)));

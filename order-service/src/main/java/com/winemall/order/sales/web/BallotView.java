@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param listHash the hash of the entry list's last line; absent until the list is published
 /// @param listReceipt a compact JWS of `listHash`; present once the list is published
 /// @param listClosedAt when the entry list was closed
-record BallotView(
+public record BallotView(
         Instant entriesUntil,
         Instant exclusionsUntil,
         Instant listClosesAt,

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// A customer's requests to one sale. A release handles them through its pool, an allocation
 /// through its list, and a ballot through its entries. All methods throw a [ProblemException] if
 /// the request is rejected.
-interface CustomerActionHandler {
+public interface CustomerActionHandler {
 
     EntryView entryOf(Sale sale, Caller caller);
 
@@ -34,9 +34,9 @@ interface CustomerActionHandler {
     record OwnAllocationRequest(
             int quantity, @Nullable Integer granted, @Nullable OrderId orderId) {
 
-        static final OwnAllocationRequest NONE = pending(0);
+        public static final OwnAllocationRequest NONE = pending(0);
 
-        static OwnAllocationRequest pending(int quantity) {
+        public static OwnAllocationRequest pending(int quantity) {
             return new OwnAllocationRequest(quantity, null, null);
         }
     }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// @param excluded true if staff excluded the entry from a ballot; otherwise absent
 /// @param exclusionReason the reason given by staff; deleted when the ballot ends
 @RecordBuilder
-record EntryView(
+public record EntryView(
         Outcome outcome,
         @Nullable OrderId orderId,
         @Nullable Long number,
@@ -54,7 +54,7 @@ record EntryView(
     /// @param lost the additional units won in the published result that the shop can no longer
     ///   supply; absent if there are none
     /// @param orderId the ID of the order for this wine, if any
-    record EntryItem(
+    public record EntryItem(
             ProductId productId,
             int quantity,
             @Nullable Long position,
@@ -63,17 +63,17 @@ record EntryView(
             @Nullable Integer lost,
             @Nullable OrderId orderId) {
 
-        static EntryItem of(ProductId wine, int quantity, @Nullable OrderId orderId) {
+        public static EntryItem of(ProductId wine, int quantity, @Nullable OrderId orderId) {
             return new EntryItem(wine, quantity, null, null, null, null, orderId);
         }
 
-        static EntryItem inRelease(
+        public static EntryItem inRelease(
                 ProductId wine, int quantity, @Nullable Long position, @Nullable OrderId orderId) {
             return new EntryItem(wine, quantity, position, null, null, null, orderId);
         }
     }
 
-    enum Outcome {
+    public enum Outcome {
         ADMITTED,
         /// The customer is on the waitlist, and waits for a unit to become free.
         WAITLISTED,
@@ -83,21 +83,21 @@ record EntryView(
         IN_LOTTERY
     }
 
-    static EntryView admitted(OrderId orderId, long number, String receipt) {
+    public static EntryView admitted(OrderId orderId, long number, String receipt) {
         return of(Outcome.ADMITTED).orderId(orderId).number(number).receipt(receipt).build();
     }
 
     /// Shows an order of an allocation. It has no number and no receipt, because the order of
     /// arrival does not matter in an allocation.
-    static EntryView inAllocation(AllocationOrder draw) {
+    public static EntryView inAllocation(AllocationOrder draw) {
         return of(Outcome.ADMITTED).orderId(draw.orderId()).build();
     }
 
-    static EntryView waitlisted(long position) {
+    public static EntryView waitlisted(long position) {
         return of(Outcome.WAITLISTED).position(position).build();
     }
 
-    static EntryView queued(long position, String ticket, Duration wait) {
+    public static EntryView queued(long position, String ticket, Duration wait) {
         return of(Outcome.QUEUED)
                 .position(position)
                 .ticket(ticket)
@@ -105,7 +105,7 @@ record EntryView(
                 .build();
     }
 
-    static EntryView inBallot(
+    public static EntryView inBallot(
             Outcome outcome,
             @Nullable OrderId orderId,
             BallotEntry entry,
@@ -124,7 +124,7 @@ record EntryView(
                 .build();
     }
 
-    static EntryView inLottery(Instant drawAt, String lotReceipt, boolean acceptsFewer) {
+    public static EntryView inLottery(Instant drawAt, String lotReceipt, boolean acceptsFewer) {
         return of(Outcome.IN_LOTTERY)
                 .drawAt(drawAt)
                 .lotReceipt(lotReceipt)

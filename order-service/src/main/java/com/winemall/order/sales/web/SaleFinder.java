@@ -26,7 +26,7 @@ public class SaleFinder {
     }
 
     /// Needs no database while the sale is cached.
-    Sale get(UUID id) {
+    public Sale get(UUID id) {
         return cache.find(new SaleId(id)).orElseThrow(() -> SaleProblem.notFound(id));
     }
 

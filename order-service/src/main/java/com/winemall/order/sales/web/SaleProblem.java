@@ -57,4 +57,9 @@ public interface SaleProblem {
     static ProblemException notFound(UUID id) {
         return new ProblemException(SALE_NOT_FOUND, "There is no sale with the id " + id);
     }
+
+    static ProblemException ineligible() {
+        return new ProblemException(
+                INELIGIBLE, "You are not eligible for this sale, or another account of yours is");
+    }
 }

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /// @param now the server time, for countdowns that must not depend on the client's clock
 /// @param items the wines on offer
 @RecordBuilder
-record SaleView(
+public record SaleView(
         SaleId id,
         @Nullable SaleKind kind,
         @JsonUnwrapped SalePlan plan,
@@ -61,7 +61,7 @@ record SaleView(
 
     /// The protection against bots and duplicate accounts; absent if there is none.
     @JsonProperty
-    @Nullable Safeguards safeguards() {
+    public @Nullable Safeguards safeguards() {
         return plan.safeguards().equals(Safeguards.NONE) ? null : plan.safeguards();
     }
 
@@ -118,7 +118,7 @@ record SaleView(
     }
 
     /// Joins the views of the items. The offer has the status of the item that is most open.
-    static SaleView ofOffer(Offer offer, List<SaleView> items, @Nullable BallotView ballot) {
+    public static SaleView ofOffer(Offer offer, List<SaleView> items, @Nullable BallotView ballot) {
         var order =
                 List.of(
                         Status.PAUSED,
@@ -138,7 +138,7 @@ record SaleView(
                 .build();
     }
 
-    enum Status {
+    public enum Status {
         SCHEDULED,
         OPEN,
         SOLD_OUT,
@@ -147,36 +147,25 @@ record SaleView(
     }
 
     /// Shows a release that has no open pool.
-    static SaleView ofRelease(
+    public static SaleView ofRelease(
             Sale release, @Nullable String lotteryHash, Duration paymentWindow, Instant now) {
-        boolean isOver = release.status().isOver();
-        return withoutPool(
-                release,
-                isOver ? Status.CLOSED : Status.SCHEDULED,
-                isOver ? 0 : release.plan().quantity(),
-                lotteryHash,
-                paymentWindow,
-                now);
+        int remaining = release.status().isOver() ? 0 : release.plan().quantity();
+        return withoutPool(release, remaining, lotteryHash, paymentWindow, now);
     }
 
     /// @param unitsInOrders the supplier of the ordered unit count, called only if the allocation
     ///   has not ended
-    static SaleView ofAllocation(
+    public static SaleView ofAllocation(
             Sale allocation, IntSupplier unitsInOrders, Duration paymentWindow, Instant now) {
-        if (allocation.isOver(now)) {
-            return withoutPool(allocation, Status.CLOSED, 0, null, paymentWindow, now);
-        }
-        return withoutPool(
-                allocation,
-                allocation.offersShares(now) ? Status.OPEN : Status.SCHEDULED,
-                allocation.plan().quantity() - unitsInOrders.getAsInt(),
-                null,
-                paymentWindow,
-                now);
+        int remaining =
+                allocation.isOver(now)
+                        ? 0
+                        : allocation.plan().quantity() - unitsInOrders.getAsInt();
+        return withoutPool(allocation, remaining, null, paymentWindow, now);
     }
 
     /// A ballot is open from its first entries until the last units have gone to the next lots.
-    static SaleView ofBallot(
+    public static SaleView ofBallot(
             Sale item,
             IntSupplier unitsInOrders,
             @Nullable String lotteryHash,
@@ -186,12 +175,11 @@ record SaleView(
             return ofRelease(item, lotteryHash, paymentWindow, now);
         }
         int remaining = Math.max(0, item.plan().quantity() - unitsInOrders.getAsInt());
-        return withoutPool(item, Status.OPEN, remaining, lotteryHash, paymentWindow, now);
+        return withoutPool(item, remaining, lotteryHash, paymentWindow, now);
     }
 
     private static SaleView withoutPool(
             Sale sale,
-            Status status,
             int remaining,
             @Nullable String lotteryHash,
             Duration paymentWindow,
@@ -201,7 +189,7 @@ record SaleView(
                 sale.id(),
                 sale.isRelease() ? null : sale.kind(),
                 sale.plan().orPayableWithin(paymentWindow),
-                status,
+                statusOf(sale, null, now),
                 isShort ? SaleProblem.NOT_ENOUGH_STOCK.code() : null,
                 isShort ? sale.available() : null,
                 isShort ? sale.missing() : null,
@@ -215,7 +203,7 @@ record SaleView(
                 null);
     }
 
-    static SaleView ofOpenRelease(
+    public static SaleView ofOpenRelease(
             Sale release,
             PoolView pool,
             @Nullable String lotteryHash,
@@ -242,6 +230,19 @@ record SaleView(
     /// Redis learns that a release has shrunk only a moment after the commit.
     private static long free(Sale release, PoolView pool) {
         return Math.min(pool.free(), release.plan().quantity() - pool.held() - pool.sold());
+    }
+
+    /// @param pool the pool of an open release
+    static Status statusOf(Sale sale, @Nullable PoolView pool, Instant now) {
+        if (pool != null) {
+            return status(sale, pool, now);
+        }
+        if (sale.isAllocation() ? sale.isOver(now) : sale.status().isOver()) {
+            return Status.CLOSED;
+        }
+        boolean isOpen =
+                sale.isAllocation() ? sale.offersShares(now) : sale.isBallot() && sale.isOpen(now);
+        return isOpen ? Status.OPEN : Status.SCHEDULED;
     }
 
     private static Status status(Sale release, PoolView pool, Instant now) {

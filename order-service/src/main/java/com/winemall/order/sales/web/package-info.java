@@ -1,4 +1,4 @@
-/// The HTTP API under `/api/sales`, which all kinds of sales share.
+/// The finder, problems and views that the endpoints of all kinds of sales share.
 @NullMarked
 package com.winemall.order.sales.web;
 

@@ -6,6 +6,7 @@ import com.winemall.firstcome.pool.Lottery;
 import com.winemall.order.sales.core.ballot.Ballot;
 import com.winemall.order.sales.core.ballot.BallotEntry;
 import com.winemall.order.sales.core.ballot.BallotLot;
+import com.winemall.order.sales.core.ballot.BallotOutcome;
 import com.winemall.order.sales.core.sale.BallotTerms;
 import com.winemall.order.sales.core.sale.Beacon;
 import java.time.Instant;

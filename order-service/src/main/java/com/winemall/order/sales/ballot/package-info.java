@@ -1,0 +1,5 @@
+/// Ballots: their entries, exclusions, draws and published files.
+@NullMarked
+package com.winemall.order.sales.ballot;
+
+import org.jspecify.annotations.NullMarked;

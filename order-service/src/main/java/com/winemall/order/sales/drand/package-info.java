@@ -1,5 +1,0 @@
-/// Fetches and verifies rounds of the public beacon drand.
-@NullMarked
-package com.winemall.order.sales.drand;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,51 @@
+package com.winemall.order.shop.clients;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.order.shop.SkuClient;
+import com.winemall.starter.clients.ServiceClientFactory;
+import com.winemall.starter.clients.ShopService;
+import com.winemall.starter.clients.api.SkuApi;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import java.util.Collection;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.web.client.RestClientException;
+
+/// Looks up SKUs in product-service, with the operator's token. Only reports and workbooks use it,
+/// so no order depends on this call.
+@Component
+class HttpSkuClient implements SkuClient {
+
+    private static final Logger log = LoggerFactory.getLogger(HttpSkuClient.class);
+
+    private final ServiceClientFactory clients;
+
+    HttpSkuClient(ServiceClientFactory clients) {
+        this.clients = clients;
+    }
+
+    @Override
+    public Map<ProductId, String> of(Collection<ProductId> wines, String authorization) {
+        var products = clients.withToken(SkuApi.class, ShopService.PRODUCTS, authorization);
+        try {
+            return wines.stream()
+                    .distinct()
+                    .map(ProductId::value)
+                    .gather(Gatherers.windowFixed(SkuApi.IDS_MAX))
+                    .flatMap(chunk -> products.skus(new SkuApi.SkuLookup(chunk)).stream())
+                    .collect(Collectors.toMap(it -> new ProductId(it.id()), SkuApi.WineSku::sku));
+        } catch (RestClientException e) {
+            log.atWarn()
+                    .addKeyValue("reason", e.getMostSpecificCause().getClass().getSimpleName())
+                    .log("SKU lookup failed");
+            throw new ProblemException(
+                    CommonProblem.SERVICE_UNAVAILABLE,
+                    "product-service did not return the SKUs; try again in a moment");
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package com.winemall.order.shop.clients;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.order.shop.StockClient;
+import com.winemall.starter.clients.ServiceClientFactory;
+import com.winemall.starter.clients.ShopService;
+import com.winemall.starter.clients.api.StockLookupApi;
+import com.winemall.starter.clients.api.StockLookupApi.UnclaimedUnits;
+import java.util.Collection;
+import java.util.Map;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.web.client.RestClientException;
+
+/// Without a response, the saga alone decides about a replacement, and no order is reinstated.
+@Component
+class HttpStockClient implements StockClient {
+
+    private static final Logger log = LoggerFactory.getLogger(HttpStockClient.class);
+
+    private final ServiceClientFactory clients;
+
+    HttpStockClient(ServiceClientFactory clients) {
+        this.clients = clients;
+    }
+
+    @Override
+    public Map<ProductId, Integer> of(Collection<ProductId> wines) {
+        return lookUp(wines, UnclaimedUnits::units);
+    }
+
+    @Override
+    public Map<ProductId, Integer> forSale(Collection<ProductId> wines) {
+        return lookUp(wines, UnclaimedUnits::available);
+    }
+
+    private Map<ProductId, Integer> lookUp(
+            Collection<ProductId> wines, ToIntFunction<UnclaimedUnits> units) {
+        var stock = clients.withServiceKey(StockLookupApi.class, ShopService.PRODUCTS);
+        try {
+            return wines.stream()
+                    .distinct()
+                    .collect(
+                            Collectors.toMap(
+                                    wine -> wine,
+                                    wine -> units.applyAsInt(stock.unclaimed(wine.value()))));
+        } catch (RestClientException e) {
+            log.atWarn()
+                    .addKeyValue("reason", e.getMostSpecificCause().getClass().getSimpleName())
+                    .log("unclaimed stock lookup failed");
+            return Map.of();
+        }
+    }
+}
