@@ -7,7 +7,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import com.winemall.gateway.access.PublicPaths;
 import com.winemall.javadoc.JavadocReader;
 import com.winemall.notification.webhook.WebhookDescriptionCustomizer;
-import com.winemall.order.settings.SettingSchemaConverter;
+import com.winemall.order.settings.forms.SettingSchemaConverter;
 import com.winemall.product.catalogue.ProductSchemaCustomizer;
 import com.winemall.starter.openapi.OpenApiAutoConfiguration;
 import com.winemall.user.validation.ConstraintSchemaCustomizer;

@@ -6,13 +6,11 @@ import com.winemall.order.banktransfers.BankTransfer.Match;
 import com.winemall.order.banktransfers.BankTransfer.MatchedBy;
 import com.winemall.order.banktransfers.BankTransfer.State;
 import com.winemall.order.orders.OrderChangeService;
-import com.winemall.order.orders.SeparationOfDuties;
 import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OfflinePaymentRules.NewEntry;
-import com.winemall.order.sales.conflicts.StaffDecisionRepository;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.database.commit.AfterCommit;
 import com.winemall.starter.web.Caller;
@@ -25,7 +23,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +41,7 @@ class DecideTransfersHandler {
     private final BankTransferRepository transfers;
     private final OrderMatcher matcher;
     private final OrderChangeService orderChanges;
-    private final SeparationOfDuties duties;
-    private final StaffDecisionRepository decisions;
+    private final TransferConflictGuard conflicts;
     private final TransactionTemplate transaction;
     private final IdGenerator ids;
     private final Clock clock;
@@ -54,16 +50,14 @@ class DecideTransfersHandler {
             BankTransferRepository transfers,
             OrderMatcher matcher,
             OrderChangeService orderChanges,
-            SeparationOfDuties duties,
-            StaffDecisionRepository decisions,
+            TransferConflictGuard conflicts,
             TransactionTemplate transaction,
             IdGenerator ids,
             Clock clock) {
         this.transfers = transfers;
         this.matcher = matcher;
         this.orderChanges = orderChanges;
-        this.duties = duties;
-        this.decisions = decisions;
+        this.conflicts = conflicts;
         this.transaction = transaction;
         this.ids = ids;
         this.clock = clock;
@@ -126,7 +120,7 @@ class DecideTransfersHandler {
                                                 accepted,
                                                 reversals,
                                                 caller));
-        return withConflictOfInterestCheck(
+        return conflicts.guard(
                 snapshot,
                 caller,
                 () ->
@@ -141,8 +135,7 @@ class DecideTransfersHandler {
                     snapshot.state() == State.DISMISSED ? Result.UNCHANGED : Result.CHANGED);
         }
         var decision = new Decision(caller.name(), clock.instant(), null);
-        return withConflictOfInterestCheck(
-                snapshot, caller, () -> change(snapshot, decision, caller));
+        return conflicts.guard(snapshot, caller, () -> change(snapshot, decision, caller));
     }
 
     TransferResult reopen(BankTransfer snapshot, Caller caller) {
@@ -173,33 +166,6 @@ class DecideTransfersHandler {
                 .findAny()
                 .map(step)
                 .orElseGet(() -> TransferResult.of(snapshot, Result.CHANGED));
-    }
-
-    /// Guards a step that keeps a transfer from the order to which it is matched. That order may
-    /// then lapse, so the step is a decision about its sale. And a reversal must not be hidden by
-    /// the customer whose payment it has reversed.
-    private TransferResult withConflictOfInterestCheck(
-            BankTransfer transfer, Caller caller, Supplier<TransferResult> step) {
-        var match = transfer.match();
-        if (match == null) {
-            return step.get();
-        }
-        if (duties.barsCallerFrom(Objects.requireNonNull(transfer.customerId()))) {
-            return TransferResult.of(transfer, Result.OWN_ORDER);
-        }
-        var ofSale = decisions.openOrder(match.orderId()).orElse(null);
-        if (ofSale == null) {
-            return step.get();
-        }
-        var decision = ids.next();
-        if (!decisions.add(decision, ofSale.offerId(), caller.id())) {
-            return TransferResult.of(transfer, Result.CONFLICT_OF_INTEREST);
-        }
-        var result = step.get();
-        if (result.result() != Result.DONE) {
-            decisions.remove(decision);
-        }
-        return result;
     }
 
     private TransferResult record(
@@ -246,7 +212,7 @@ class DecideTransfersHandler {
         if (transfer.decision() != null || order.corrections().reinstatedAs() != null) {
             return Result.CHANGED;
         }
-        if (duties.barsCallerFrom(order.customerId())) {
+        if (conflicts.isOwn(order)) {
             return Result.OWN_ORDER;
         }
         return order.offlinePayment() == null ? Result.NO_OFFLINE_PAYMENT : null;

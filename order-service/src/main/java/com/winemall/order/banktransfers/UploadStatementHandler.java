@@ -9,10 +9,8 @@ import com.winemall.order.banktransfers.BankTransfer.NotCountedReason;
 import com.winemall.order.banktransfers.BankTransfer.State;
 import com.winemall.order.banktransfers.BankTransfer.Upload;
 import com.winemall.order.banktransfers.OrderMatcher.Named;
-import com.winemall.order.banktransfers.ReversedEntryFinder.ReversedEntry;
-import com.winemall.order.orders.OrderChangeService;
+import com.winemall.order.banktransfers.UploadedTransferWriter.Line;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.settings.BankAccount;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.IdGenerator;
@@ -24,8 +22,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -44,32 +40,23 @@ class UploadStatementHandler {
 
     private static final int DOMESTIC_NUMBER_LENGTH_MIN = 6;
 
-    private final BankTransferRepository transfers;
     private final OrderMatcher matcher;
-    private final ReversedEntryFinder reversedEntries;
-    private final OrderChangeService orderChanges;
+    private final UploadedTransferWriter writer;
     private final CurrentSettings settings;
     private final IdGenerator ids;
     private final Clock clock;
-    private final RefundDebitFinder refundDebits;
 
     UploadStatementHandler(
-            BankTransferRepository transfers,
             OrderMatcher matcher,
-            ReversedEntryFinder reversedEntries,
-            OrderChangeService orderChanges,
+            UploadedTransferWriter writer,
             CurrentSettings settings,
             IdGenerator ids,
-            Clock clock,
-            RefundDebitFinder refundDebits) {
-        this.transfers = transfers;
+            Clock clock) {
         this.matcher = matcher;
-        this.reversedEntries = reversedEntries;
-        this.orderChanges = orderChanges;
+        this.writer = writer;
         this.settings = settings;
         this.ids = ids;
         this.clock = clock;
-        this.refundDebits = refundDebits;
     }
 
     UploadedStatement handle(BankStatement statement, BankAccount account, Caller caller) {
@@ -106,7 +93,7 @@ class UploadStatementHandler {
                         caller.has(Role.ADMIN) ? null : caller.id());
         var relevant = lines.stream().filter(Line::concernsShop).toList();
         var uploaded = matched(relevant, upload);
-        var stored = store(uploaded, relevant);
+        var stored = writer.store(uploaded, relevant);
         var added = stored.added();
 
         return new UploadedStatement(
@@ -234,128 +221,7 @@ class UploadStatementHandler {
                 upload);
     }
 
-    /// Orders are locked before transfers, but only the transfers determine which orders to hold.
-    /// So an attempt that lacks an order changes nothing, and is retried with it.
-    ///
-    /// @param lines the line of each uploaded transfer, in the same order
-    private Stored store(List<BankTransfer> uploaded, List<Line> lines) {
-        Set<OrderId> toLock = new HashSet<>();
-        Optional<Stored> stored = Optional.empty();
-        while (stored.isEmpty()) {
-            stored =
-                    orderChanges.changeAndGet(
-                            Set.copyOf(toLock), it -> tryStore(uploaded, lines, it, toLock));
-        }
-        return stored.get();
-    }
-
-    /// Returns empty if it had to add orders to `toLock`.
-    private Optional<Stored> tryStore(
-            List<BankTransfer> uploaded, List<Line> lines, OrderBatch batch, Set<OrderId> toLock) {
-        transfers.lock();
-        var days = uploaded.stream().map(it -> it.line().bookedOn()).collect(Collectors.toSet());
-        var ofDays = transfers.bookedOn(days);
-        var duplicates = DuplicateTransferFinder.among(uploaded, ofDays);
-        var parts = ofDays.stream().collect(Collectors.groupingBy(BankTransfer::wholeId));
-        var refunds =
-                refundDebits.among(
-                        uploaded.stream().filter(it -> !duplicates.containsKey(it.id())).toList());
-        var changes = new TransferChanges();
-        for (int i = 0; i < uploaded.size(); i++) {
-            var transfer = uploaded.get(i);
-            var line = lines.get(i);
-            var first = duplicates.get(transfer.id());
-            if (first == null) {
-                changes.add(
-                        refunds.contains(transfer.id())
-                                ? List.of(transfer.asRefund())
-                                : split(transfer, line));
-            } else {
-                parts.getOrDefault(first.id(), List.of())
-                        .forEach(it ->
-                                changes.update(
-                                        it, it.mergedWith(transfer, line.namesShopAccount())));
-            }
-        }
-
-        // A duplicate holds nothing, so a hold that staff have released stays released.
-        var reversed =
-                reversedEntries.of(
-                        changes.added.stream().filter(BankTransfer::isUnexplainedDebit).toList());
-        if (toLock.addAll(reversed.stream().map(ReversedEntry::orderId).toList())) {
-            return Optional.empty();
-        }
-        transfers.store(changes.rows);
-        Set<OrderId> held = new HashSet<>();
-        for (var entry : reversed) {
-            if (batch.get(entry.orderId())
-                    .offlinePayment()
-                    .holdForReversal(entry.entryId(), entry.day())) {
-                held.add(entry.orderId());
-            }
-        }
-        return Optional.of(new Stored(changes.added, changes.secondTexts, held.size()));
-    }
-
-    /// Returns a part for each order that the transfer pays, or the transfer itself.
-    private List<BankTransfer> split(BankTransfer transfer, Line line) {
-        List<BankTransfer> parts = new ArrayList<>();
-        for (var order : line.paidTogether()) {
-            var id = parts.isEmpty() ? transfer.id() : ids.next();
-            parts.add(transfer.partFor(order, line.named().by(), id));
-        }
-        return parts.isEmpty() ? List.of(transfer) : parts;
-    }
-
     private static int count(List<BankTransfer> transfers, State state) {
         return (int) transfers.stream().filter(it -> it.state() == state).count();
-    }
-
-    /// Collects what one attempt would store.
-    private static final class TransferChanges {
-
-        final List<BankTransfer> rows = new ArrayList<>();
-        final List<BankTransfer> added = new ArrayList<>();
-
-        int secondTexts;
-
-        void add(List<BankTransfer> parts) {
-            rows.addAll(parts);
-            added.add(parts.getFirst());
-        }
-
-        void update(BankTransfer before, BankTransfer after) {
-            if (!after.equals(before)) {
-                rows.add(after);
-            }
-            if (!Objects.equals(after.secondText(), before.secondText())) {
-                secondTexts++;
-            }
-        }
-    }
-
-    /// @param added the new transfers; of a split one, only its first part
-    private record Stored(List<BankTransfer> added, int secondTexts, int heldOrders) {}
-
-    private record Line(Item item, Named named, @Nullable NotCountedReason notCountedReason) {
-
-        /// Another account may be a private one, whose payers are none of the shop's business.
-        boolean concernsShop() {
-            return notCountedReason != NotCountedReason.OTHER_ACCOUNT || !named.numbers().isEmpty();
-        }
-
-        boolean namesShopAccount() {
-            return notCountedReason != NotCountedReason.OTHER_ACCOUNT && !item.account().isEmpty();
-        }
-
-        List<Order> paidTogether() {
-            return notCountedReason == null
-                    ? named.paidTogetherBy(item.line().amount())
-                    : List.of();
-        }
-
-        boolean needsProposal() {
-            return notCountedReason == null && named.numbers().isEmpty();
-        }
     }
 }

@@ -1,11 +1,10 @@
 package com.winemall.order.invoices;
 
+import com.winemall.order.invoices.OrderInvoicesAssembler.OrderInvoices;
 import com.winemall.order.orders.OrderRepository;
-import com.winemall.order.orders.SeparationOfDuties;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderAccess;
-import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemCodes;
@@ -15,7 +14,6 @@ import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import java.time.Clock;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -37,32 +35,23 @@ class OrderInvoiceController {
             new Problem("BILLING_ADDRESS_FIXED", 409, "The billing address cannot be changed");
 
     private final OrderRepository orders;
-    private final InvoiceRepository invoices;
-    private final InvoiceStateReader states;
+    private final OrderInvoicesAssembler views;
     private final InvoiceTaskRepository tasks;
     private final BillingAddressRepository addresses;
-    private final SeparationOfDuties duties;
-    private final CurrentSettings settings;
     private final TransactionOperations transaction;
     private final Clock clock;
 
     OrderInvoiceController(
             OrderRepository orders,
-            InvoiceRepository invoices,
-            InvoiceStateReader states,
+            OrderInvoicesAssembler views,
             InvoiceTaskRepository tasks,
             BillingAddressRepository addresses,
-            SeparationOfDuties duties,
-            CurrentSettings settings,
             TransactionOperations transaction,
             Clock clock) {
         this.orders = orders;
-        this.invoices = invoices;
-        this.states = states;
+        this.views = views;
         this.tasks = tasks;
         this.addresses = addresses;
-        this.duties = duties;
-        this.settings = settings;
         this.transaction = transaction;
         this.clock = clock;
     }
@@ -81,7 +70,7 @@ class OrderInvoiceController {
     @ProblemCodes("404 ORDER_NOT_FOUND")
     @GetMapping("/api/orders/{id}/invoices")
     OrderInvoices find(Caller caller, @PathVariable UUID id) {
-        return viewOf(order(caller, id, caller.maySeeBuyersAndPayments()), caller);
+        return views.of(order(caller, id, caller.maySeeBuyersAndPayments()), caller);
     }
 
     /// @param id the order ID
@@ -104,7 +93,7 @@ class OrderInvoiceController {
             Caller caller, @PathVariable UUID id, @Valid @RequestBody BillingAddress body) {
         var order = order(caller, id, caller.has(Role.SUPPORT));
         var address = body.normalized();
-        var before = viewOf(order, caller);
+        var before = views.of(order, caller);
         if (address.equals(before.billingAddress())) {
             return before;
         }
@@ -121,7 +110,7 @@ class OrderInvoiceController {
                 .addKeyValue("orderId", id)
                 .addKeyValue("callerId", caller.id())
                 .log("billing address changed");
-        return viewOf(order, caller);
+        return views.of(order, caller);
     }
 
     @Operation(
@@ -146,45 +135,6 @@ class OrderInvoiceController {
                 ? OrderAccess.asCustomerOrStaff(orders, caller, id)
                 : OrderAccess.asCustomer(orders, caller, id);
     }
-
-    private OrderInvoices viewOf(Order order, Caller caller) {
-        var state = states.of(order.id(), settings.get().invoices());
-        return new OrderInvoices(
-                invoices.of(order.id()),
-                state.lacksDocuments(),
-                state.address() == null ? null : state.address().address(),
-                isAddressChangeable(order, state, caller));
-    }
-
-    private boolean isAddressChangeable(Order order, InvoiceState state, Caller caller) {
-        boolean isStaff = caller.has(Role.SUPPORT) && !duties.barsCallerFrom(order.customerId());
-        if (!isStaff && !order.customerId().equals(caller.id())) {
-            return false;
-        }
-        var shop = settings.get();
-        if (state.booked() > 0) {
-            return isStaff
-                    || state.customerMayChangeAddress(
-                            LocalDate.ofInstant(clock.instant(), shop.zone()));
-        }
-        return shop.invoices().enabled()
-                && !order.status().isEnded()
-                && !order.isRefunded()
-                && order.placement().replaces() == null
-                && states.isUnpaid(order.id());
-    }
-
-    /// An order's invoices and billing address.
-    ///
-    /// @param invoices the invoices and credit notes, oldest first
-    /// @param pending whether another document is about to be issued
-    /// @param billingAddress the billing address, if one was set
-    /// @param addressChangeable whether the caller can set or update the billing address
-    record OrderInvoices(
-            List<InvoiceView> invoices,
-            boolean pending,
-            @Nullable BillingAddress billingAddress,
-            boolean addressChangeable) {}
 
     /// The caller's most recent billing address.
     ///

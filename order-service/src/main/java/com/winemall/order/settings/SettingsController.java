@@ -1,55 +1,44 @@
 package com.winemall.order.settings;
 
-import com.winemall.order.settings.CurrencyChangePolicy.CurrencyPreview;
-import com.winemall.order.settings.SettingsForms.AgeForm;
-import com.winemall.order.settings.SettingsForms.BrandingForm;
-import com.winemall.order.settings.SettingsForms.ContentForm;
-import com.winemall.order.settings.SettingsForms.DeliveryForm;
-import com.winemall.order.settings.SettingsForms.Edit;
-import com.winemall.order.settings.SettingsForms.InvoicingForm;
-import com.winemall.order.settings.SettingsForms.LanguagesForm;
-import com.winemall.order.settings.SettingsForms.LegalTextForm;
-import com.winemall.order.settings.SettingsForms.LimitsForm;
-import com.winemall.order.settings.SettingsForms.MerchantForm;
-import com.winemall.order.settings.SettingsForms.NoticesForm;
-import com.winemall.order.settings.SettingsForms.OpeningForm;
-import com.winemall.order.settings.SettingsForms.PaymentMethodsForm;
-import com.winemall.order.settings.SettingsForms.PickupForm;
-import com.winemall.order.settings.SettingsForms.RegionForm;
-import com.winemall.order.settings.SettingsForms.TimesToPayForm;
-import com.winemall.order.settings.SettingsForms.VatForm;
 import com.winemall.order.settings.SettingsHistoryRepository.SettingsChange;
-import com.winemall.settings.CountryRules;
+import com.winemall.order.settings.SettingsViewAssembler.SettingsView;
+import com.winemall.order.settings.forms.SectionForm;
+import com.winemall.order.settings.forms.SettingsForms.AgeForm;
+import com.winemall.order.settings.forms.SettingsForms.BrandingForm;
+import com.winemall.order.settings.forms.SettingsForms.ContentForm;
+import com.winemall.order.settings.forms.SettingsForms.DeliveryForm;
+import com.winemall.order.settings.forms.SettingsForms.Edit;
+import com.winemall.order.settings.forms.SettingsForms.InvoicingForm;
+import com.winemall.order.settings.forms.SettingsForms.LanguagesForm;
+import com.winemall.order.settings.forms.SettingsForms.LegalTextForm;
+import com.winemall.order.settings.forms.SettingsForms.LimitsForm;
+import com.winemall.order.settings.forms.SettingsForms.MerchantForm;
+import com.winemall.order.settings.forms.SettingsForms.NoticesForm;
+import com.winemall.order.settings.forms.SettingsForms.OpeningForm;
+import com.winemall.order.settings.forms.SettingsForms.PaymentMethodsForm;
+import com.winemall.order.settings.forms.SettingsForms.PickupForm;
+import com.winemall.order.settings.forms.SettingsForms.TimesToPayForm;
+import com.winemall.order.settings.forms.SettingsForms.VatForm;
 import com.winemall.settings.LegalText;
 import com.winemall.settings.LegalTexts;
-import com.winemall.settings.PrescribedNotice;
 import com.winemall.settings.Section;
 import com.winemall.settings.ShopSettings;
-import com.winemall.settings.Vat;
 import com.winemall.starter.database.dataloss.DataLossService;
-import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
-import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import java.time.Clock;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.util.Currency;
-import java.util.EnumMap;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -58,30 +47,24 @@ import tools.jackson.databind.json.JsonMapper;
 @RestController
 class SettingsController {
 
-    private final DataLossService dataLosses;
-    private final SettingsReadModel readModel;
     private final SaveSettingsHandler saveSettingsHandler;
+    private final SettingsViewAssembler views;
     private final SettingsHistoryRepository history;
-    private final SettingsRules rules;
-    private final CurrencyChangePolicy currencyChanges;
+    private final DataLossService dataLosses;
     private final JsonMapper json;
     private final Clock clock;
 
     SettingsController(
-            DataLossService dataLosses,
-            SettingsReadModel readModel,
             SaveSettingsHandler saveSettingsHandler,
+            SettingsViewAssembler views,
             SettingsHistoryRepository history,
-            SettingsRules rules,
-            CurrencyChangePolicy currencyChanges,
+            DataLossService dataLosses,
             JsonMapper json,
             Clock clock) {
-        this.dataLosses = dataLosses;
-        this.readModel = readModel;
         this.saveSettingsHandler = saveSettingsHandler;
+        this.views = views;
         this.history = history;
-        this.rules = rules;
-        this.currencyChanges = currencyChanges;
+        this.dataLosses = dataLosses;
         this.json = json;
         this.clock = clock;
     }
@@ -96,18 +79,7 @@ class SettingsController {
     @RolesAllowed("ADMIN")
     @GetMapping("/api/settings")
     SettingsView find() {
-        // Another instance may have saved a change within the last second.
-        readModel.refresh();
-        var settings = readModel.get();
-        return new SettingsView(
-                settings,
-                history.lastChanges(),
-                rules.isRegionFixed(),
-                List.of(Locale.getISOCountries()),
-                CountryRules.all(),
-                settings.law().prescribedNotices().stream()
-                        .map(it -> new RequiredNotice(it, it.display()))
-                        .toList());
+        return views.current();
     }
 
     @Operation(
@@ -163,71 +135,6 @@ class SettingsController {
     @PutMapping("/api/settings/merchant")
     SettingsView saveMerchant(Caller caller, @Valid @RequestBody Edit<MerchantForm> edit) {
         return save(caller, edit, SectionName.MERCHANT, ShopSettings::merchant);
-    }
-
-    /// @param currency the ISO 4217 code of the new currency
-    @Operation(
-            summary = "Preview a change of the currency",
-            description =
-                    """
-                    Lists the stored prices, delivery rates and discounts. They are not converted:
-                    19000 is 19,000 won before a change to euros, and €190.00 afterwards.
-                    """)
-    @RolesAllowed("ADMIN")
-    @GetMapping("/api/settings/currency-preview")
-    CurrencyPreview previewCurrency(@RequestParam String currency) {
-        var next =
-                Currency.availableCurrencies()
-                        .filter(it -> it.getCurrencyCode().equals(currency))
-                        .filter(it -> it.getDefaultFractionDigits() >= 0)
-                        .findAny()
-                        .orElseThrow(() ->
-                                ProblemException.invalid(
-                                        "currency", "must be a currency that customers pay with"));
-        readModel.refresh();
-        return currencyChanges.preview(readModel.get(), next);
-    }
-
-    @Operation(
-            summary = "Update regional settings",
-            description =
-                    """
-                    Sets the country, time zone and currency, and optionally `vatPercent`. The
-                    currency and time zone are locked once an order exists. Before that, a new
-                    currency needs `confirmedAmounts` if the shop has stored any amount. Send the
-                    complete section as `value`, and the `version` you last read as `basedOn`.
-                    """)
-    @RolesAllowed("ADMIN")
-    @ProblemCodes({
-        "409 AMOUNTS_NOT_CONFIRMED",
-        "409 REGION_FIXED",
-        "409 SELLER_INCOMPLETE",
-        "409 SETTINGS_CHANGED"
-    })
-    @PutMapping("/api/settings/region")
-    SettingsView saveRegion(Caller caller, @Valid @RequestBody Edit<RegionForm> edit) {
-        var form = edit.value();
-        if (!rules.isRegionFixed()) {
-            readModel.refresh();
-            currencyChanges.requireConfirmed(
-                    readModel.get(), form.currency(), form.confirmedAmounts());
-        }
-        Map<SectionName, Function<ShopSettings, Section>> edits = new EnumMap<>(SectionName.class);
-        edits.put(SectionName.REGION, current -> form.applyTo(current.region(), json));
-        if (form.vatPercent() != null) {
-            edits.put(
-                    SectionName.VAT,
-                    current ->
-                            new Vat(
-                                    form.vatPercent(),
-                                    VatRateChangeForm.savedChanges(
-                                            "value.vatPercent",
-                                            form.vatPercent(),
-                                            current.vat().percent(),
-                                            current.vat().changes())));
-        }
-        saveSettingsHandler.handleAll(caller, edit.basedOn(), edits);
-        return find();
     }
 
     @Operation(
@@ -325,7 +232,7 @@ class SettingsController {
                 edit.basedOn(),
                 SectionName.INVOICES,
                 current -> edit.value().applyTo(current.invoices(), json).savedAt(clock.instant()));
-        return find();
+        return views.current();
     }
 
     @Operation(
@@ -412,7 +319,7 @@ class SettingsController {
                         new LegalTexts(
                                 nextVersion(edit.value(), current.texts().terms(), current.zone()),
                                 current.texts().privacy()));
-        return find();
+        return views.current();
     }
 
     @Operation(
@@ -435,7 +342,7 @@ class SettingsController {
                                 current.texts().terms(),
                                 nextVersion(
                                         edit.value(), current.texts().privacy(), current.zone())));
-        return find();
+        return views.current();
     }
 
     @Operation(
@@ -482,7 +389,7 @@ class SettingsController {
                 edit.basedOn(),
                 name,
                 current -> edit.value().applyTo(section.apply(current), json));
-        return find();
+        return views.current();
     }
 
     private LegalText nextVersion(LegalTextForm form, @Nullable LegalText last, ZoneId zone) {
@@ -493,27 +400,4 @@ class SettingsController {
                         || dataLosses.readLastNoticedAt().filter(midnight::isBefore).isPresent();
         return form.after(last, now, mayHaveLostOne);
     }
-
-    /// The shop settings, with metadata for editing them.
-    ///
-    /// @param settings the current shop settings
-    /// @param lastChanges the latest change to each saved section. Sections that were never saved
-    ///   use the configured defaults
-    /// @param regionFixed whether the currency and time zone are locked because an order exists
-    /// @param countries all accepted country codes
-    /// @param proposals the suggested settings for each known country
-    /// @param requiredNotices the notices that the law of the shop's country prescribes
-    record SettingsView(
-            ShopSettings settings,
-            List<SettingsChange> lastChanges,
-            boolean regionFixed,
-            List<String> countries,
-            List<CountryRules> proposals,
-            List<RequiredNotice> requiredNotices) {}
-
-    /// A notice that the merchant has to supply.
-    ///
-    /// @param kind the notice
-    /// @param display how it is shown. `TEXT` needs a text, and the others need artwork
-    record RequiredNotice(PrescribedNotice kind, PrescribedNotice.Display display) {}
 }

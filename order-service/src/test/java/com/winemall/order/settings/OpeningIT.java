@@ -9,8 +9,8 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TestResponse;
-import com.winemall.order.settings.SettingsForms.Edit;
-import com.winemall.order.settings.SettingsForms.RegionForm;
+import com.winemall.order.settings.forms.SettingsForms.Edit;
+import com.winemall.order.settings.forms.SettingsForms.RegionForm;
 import com.winemall.starter.clients.api.StoredAmount;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.starter.web.ProblemException;
@@ -116,8 +116,7 @@ class OpeningIT {
         var barolo = new StoredAmount(StoredAmount.Kind.WINE_PRICE, "Barolo", 19_000);
         var policy = new CurrencyChangePolicy(List.of(() -> List.of(barolo)));
         var controller =
-                new SettingsController(
-                        null, readModel, null, null, withoutOrders, policy, null, null);
+                new RegionSettingsController(readModel, null, withoutOrders, policy, null, null);
         var france =
                 new RegionForm(
                         "FR", "Europe/Paris", Currency.getInstance("EUR"), null, null, Map.of());

@@ -1,4 +1,4 @@
-package com.winemall.order.settings;
+package com.winemall.order.settings.forms;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.winemall.contracts.Language;
@@ -55,7 +55,7 @@ import tools.jackson.databind.JsonNode;
 
 /// The request bodies of the sections. A setting with a single value is not listed here: each
 /// [SectionForm] takes it from the [Setting] in its section.
-final class SettingsForms {
+public final class SettingsForms {
 
     /// These texts also appear in the headers of emails.
     private static final String ONE_LINE = "[^\\x00-\\x1f]*";
@@ -68,19 +68,19 @@ final class SettingsForms {
     ///
     /// @param basedOn the settings version that the client last read
     /// @param value the complete new contents of the section
-    record Edit<T>(@Min(0) long basedOn, @NotNull @Valid T value) {}
+    public record Edit<T>(@Min(0) long basedOn, @NotNull @Valid T value) {}
 
     /// The setting that opens or closes the shop.
     ///
     /// @param settings the section's single-value settings, by name
-    record OpeningForm(@JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
+    public record OpeningForm(@JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
             implements SectionForm<Opening> {}
 
     /// The VAT settings to save.
     ///
     /// @param changes the rates with a start date; omit to keep the saved ones
     /// @param settings the section's single-value settings, by name
-    record VatForm(
+    public record VatForm(
             @Nullable @Size(max = VatRateChangeForm.COUNT_MAX)
                     List<@NotNull @Valid VatRateChangeForm> changes,
             @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
@@ -104,7 +104,7 @@ final class SettingsForms {
     ///
     /// @param closingText the text printed at the end of each invoice
     /// @param settings the section's single-value settings, by name
-    record InvoicingForm(
+    public record InvoicingForm(
             @Nullable @Valid ShortText closingText,
             @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
             implements SectionForm<Invoicing> {
@@ -118,19 +118,20 @@ final class SettingsForms {
     /// The payment windows to save.
     ///
     /// @param settings the section's single-value settings, by name
-    record TimesToPayForm(@JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
+    public record TimesToPayForm(
+            @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
             implements SectionForm<TimesToPay> {}
 
     /// The limits on unpaid orders and backorders to save.
     ///
     /// @param settings the section's single-value settings, by name
-    record LimitsForm(@JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
+    public record LimitsForm(@JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
             implements SectionForm<CustomerLimits> {}
 
     /// The age verification settings to save.
     ///
     /// @param settings the section's single-value settings, by name
-    record AgeForm(@JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
+    public record AgeForm(@JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
             implements SectionForm<AgeRule> {}
 
     /// The branding settings to save.
@@ -141,7 +142,7 @@ final class SettingsForms {
     /// @param intro the introduction on the home page
     /// @param picture the home page's image name, from `POST /api/settings/pictures`
     /// @param settings the section's single-value settings, by name
-    record BrandingForm(
+    public record BrandingForm(
             @NotBlank @Size(max = 60) @Pattern(regexp = ONE_LINE, message = NOT_ONE_LINE)
                     String name,
             @Nullable @Size(max = 80) String logo,
@@ -167,14 +168,14 @@ final class SettingsForms {
     /// @param name the legal business name
     /// @param email the business's contact email address
     /// @param settings the section's single-value settings, by name
-    record MerchantForm(
+    public record MerchantForm(
             @Nullable @Size(max = 100) @Pattern(regexp = ONE_LINE, message = NOT_ONE_LINE)
                     String name,
             @Nullable @ValidEmailAddress String email,
             @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
             implements SectionForm<Merchant> {
 
-        MerchantForm {
+        public MerchantForm {
             email = unlessBlank(email);
         }
 
@@ -193,7 +194,7 @@ final class SettingsForms {
     ///   currency of a shop that has prices or other amounts
     /// @param vatPercent an optional VAT rate to save with the region, as a percentage
     /// @param settings the section's single-value settings, by name
-    record RegionForm(
+    public record RegionForm(
             @NotNull String country,
             @NotNull String zone,
             @NotNull Currency currency,
@@ -228,7 +229,7 @@ final class SettingsForms {
     /// @param ko the Korean text
     /// @param en the English text
     /// @param others the text in other languages, by language code
-    record LegalTextForm(
+    public record LegalTextForm(
             @Nullable @Size(max = 40_000) String ko,
             @Nullable @Size(max = 60_000) String en,
             @JsonAnySetter @Schema(hidden = true) Map<String, @Size(max = 60_000) String> others)
@@ -238,7 +239,8 @@ final class SettingsForms {
         ///
         /// @param mayHaveLostOne whether the database may have lost a version of today. Emails and
         ///   caches still know its name, so the new name also gets the time of day.
-        LegalText after(@Nullable LegalText last, LocalDateTime now, boolean mayHaveLostOne) {
+        public LegalText after(
+                @Nullable LegalText last, LocalDateTime now, boolean mayHaveLostOne) {
             var text = text();
             if (last != null && last.text().equals(text)) {
                 return last;
@@ -261,7 +263,7 @@ final class SettingsForms {
     ///
     /// @param supplied all notices; omitted notices are removed
     /// @param settings the section's single-value settings, by name
-    record NoticesForm(
+    public record NoticesForm(
             @NotNull @Size(max = 10) List<@NotNull @Valid LegalNoticeForm> supplied,
             @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
             implements SectionForm<LegalNotices> {
@@ -290,7 +292,7 @@ final class SettingsForms {
     ///
     /// @param pages all pages, in menu order; omitted pages are removed
     /// @param settings the section's single-value settings, by name
-    record ContentForm(
+    public record ContentForm(
             @NotNull @Size(max = 8) List<@NotNull @Valid ContentPageForm> pages,
             @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
             implements SectionForm<ContentPages> {
@@ -353,7 +355,7 @@ final class SettingsForms {
     /// @param zones the delivery zones, which override the flat cost, the free delivery threshold
     ///   and `countries`
     /// @param settings the section's single-value settings, by name
-    record DeliveryForm(
+    public record DeliveryForm(
             @NotNull @Size(max = 250) List<@NotNull String> countries,
             @Nullable @Size(max = 30) List<@NotNull @Valid ZoneForm> zones,
             @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
@@ -371,7 +373,7 @@ final class SettingsForms {
     ///
     /// @param stores all pick-up locations; omitted stores are removed
     /// @param settings the section's single-value settings, by name
-    record PickupForm(
+    public record PickupForm(
             @NotNull @Size(max = 30) List<@NotNull @Valid StoreForm> stores,
             @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
             implements SectionForm<PickupOffer> {
@@ -412,7 +414,7 @@ final class SettingsForms {
     ///   `KLARNA`, `IDEAL`, `BANCONTACT`, `EPS` or `TWINT`; omit to keep the current ones
     /// @param account the bank account for transfers; omit to keep the current one
     /// @param settings the section's single-value settings, by name
-    record PaymentMethodsForm(
+    public record PaymentMethodsForm(
             @NotNull @Size(min = 1) List<@NotNull @Valid PaymentMethodForm> offered,
             @Nullable @Size(min = 1, max = 20) List<@NotNull String> onlineMethods,
             @Nullable @Valid BankAccountForm account,
@@ -464,7 +466,7 @@ final class SettingsForms {
     ///
     /// @param offered the languages to offer, default language first
     /// @param settings the section's single-value settings, by name
-    record LanguagesForm(
+    public record LanguagesForm(
             @NotNull @Size(min = 1, max = 50) List<@NotNull Language> offered,
             @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
             implements SectionForm<ShopLanguages> {

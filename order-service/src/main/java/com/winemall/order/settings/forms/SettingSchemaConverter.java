@@ -1,4 +1,4 @@
-package com.winemall.order.settings;
+package com.winemall.order.settings.forms;
 
 import static io.swagger.v3.oas.models.Components.COMPONENTS_SCHEMAS_REF;
 

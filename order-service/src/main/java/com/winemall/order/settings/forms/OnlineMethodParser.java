@@ -1,4 +1,4 @@
-package com.winemall.order.settings;
+package com.winemall.order.settings.forms;
 
 import com.winemall.settings.OnlineMethod;
 import com.winemall.starter.web.ProblemException;

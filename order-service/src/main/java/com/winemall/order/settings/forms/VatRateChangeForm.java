@@ -1,4 +1,4 @@
-package com.winemall.order.settings;
+package com.winemall.order.settings.forms;
 
 import com.winemall.settings.Vat;
 import com.winemall.settings.VatRateChange;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param from the first day on which payments have this rate, in the shop's time zone; in the
 ///   years 2000 to 2099
 /// @param percent the VAT rate, as a percentage of the net price
-record VatRateChangeForm(
+public record VatRateChangeForm(
         @NotNull LocalDate from,
         @NotNull @DecimalMin("0") @DecimalMax(Vat.PERCENT_MAX) @Digits(integer = 3, fraction = 2)
                 BigDecimal percent) {
@@ -28,7 +28,7 @@ record VatRateChangeForm(
     /// Returns the changes, earliest first.
     ///
     /// @throws ProblemException for a duplicate date, or one such as the year 27
-    static List<VatRateChange> changes(String field, List<VatRateChangeForm> forms) {
+    public static List<VatRateChange> changes(String field, List<VatRateChangeForm> forms) {
         var days = forms.stream().map(VatRateChangeForm::from).distinct().toList();
         if (days.size() < forms.size() || days.stream().anyMatch(it -> it.getYear() / 100 != 20)) {
             throw ProblemException.invalid(
@@ -44,7 +44,7 @@ record VatRateChangeForm(
     /// apply from now on, so a saved change would override that rate unnoticed.
     ///
     /// @throws ProblemException if there are saved changes and the rate is a new one
-    static List<VatRateChange> savedChanges(
+    public static List<VatRateChange> savedChanges(
             String field,
             @Nullable BigDecimal requested,
             @Nullable BigDecimal saved,

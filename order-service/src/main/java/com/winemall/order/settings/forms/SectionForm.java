@@ -1,4 +1,4 @@
-package com.winemall.order.settings;
+package com.winemall.order.settings.forms;
 
 import com.winemall.settings.Section;
 import com.winemall.settings.SectionBuilder;
@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The request body of a section. It has each [Setting] of the section without naming it, and
 /// declares only the fields that need more than bounds, such as lists and translated texts.
-interface SectionForm<S extends Section> {
+public interface SectionForm<S extends Section> {
 
     /// Returns the fields of the request that the form does not declare.
     Map<String, JsonNode> settings();

@@ -1,4 +1,4 @@
-package com.winemall.order.settings;
+package com.winemall.order.settings.forms;
 
 import com.winemall.settings.BankAccount;
 import com.winemall.settings.CurrentSettings;
