@@ -1,5 +1,5 @@
-/// What staff look up: the day, a customer, the audit, statements, reports and exports. This module
-/// may read all tables, and writes none.
+/// Read-only views for staff: the dashboard, customers, the audit, statements, reports and exports.
+/// This module may read all tables, and writes none.
 @ApplicationModule(allowedDependencies = {"orders :: *", "orders", "shop"})
 @NullMarked
 package com.winemall.order.backoffice;

@@ -6,7 +6,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What is stored about the invoices of one order.
+/// The stored invoicing state of one order.
 ///
 /// @param bookings the bookings to invoice, oldest first
 /// @param issued the oldest first

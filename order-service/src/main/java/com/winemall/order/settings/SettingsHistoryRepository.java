@@ -17,7 +17,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Who changed which section, when, and from what to what. Rows are only ever added.
+/// The append-only history of changes to the settings, with editor, time, and old and new values.
 @Repository
 class SettingsHistoryRepository {
 

@@ -1,6 +1,6 @@
-/// What the other modules need to know about the shop itself: whether it has opened, its holidays,
-/// the versions of its terms, and whether a data loss stops selling or shipping. This module also
-/// looks up users, SKUs and stock in other services.
+/// The state of the shop itself: whether it has opened, its holidays, the versions of its terms,
+/// and whether a data loss stops selling or shipping. This module also looks up users, SKUs and
+/// stock in other services.
 @ApplicationModule(allowedDependencies = {})
 @NullMarked
 package com.winemall.order.shop;

@@ -5,8 +5,8 @@ import com.winemall.tokens.Grade;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// What other services know only from the events of this one, and what this one knows only from
-/// theirs. The audit of the whole shop compares the `items` to find events that were lost.
+/// Lists the facts that order-service and other services exchange only through events. The
+/// cross-service audit compares these `items` with the other side's to find lost events.
 @Configuration(proxyBeanMethods = false)
 class PublishedFacts {
 

@@ -1,4 +1,4 @@
-/// What staff need to know when a customer calls.
+/// Customer search, and a customer's history for support staff.
 @NullMarked
 package com.winemall.order.backoffice.customer;
 

@@ -1,4 +1,4 @@
-/// What the console's saga view needs from order-service.
+/// Order diagnostics for the console's saga view.
 @NullMarked
 package com.winemall.order.backoffice.diagnostics;
 

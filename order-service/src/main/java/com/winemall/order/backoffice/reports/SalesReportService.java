@@ -143,7 +143,7 @@ class SalesReportService {
                 .collect(Collectors.toMap(ReportedSale::saleId, it -> it));
     }
 
-    /// What a report is about. The days are both given or both null.
+    /// The scope of a report. The days are both given or both null.
     record Scope(
             @Nullable LocalDate from,
             @Nullable LocalDate until,

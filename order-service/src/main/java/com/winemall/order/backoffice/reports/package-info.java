@@ -1,4 +1,5 @@
-/// What was sold in a period: by wine, by customer, by release and by day.
+/// Sales and VAT reports. The sales report shows a period by wine, by customer, by release and by
+/// day.
 @NullMarked
 package com.winemall.order.backoffice.reports;
 

@@ -88,7 +88,7 @@ public record AmountBreakdown(Map<Subject, Share> shares) {
         return result.withTotal(amount);
     }
 
-    /// What money is for.
+    /// The subject of an amount.
     public sealed interface Subject {}
 
     /// A wine as an order names and prices it.

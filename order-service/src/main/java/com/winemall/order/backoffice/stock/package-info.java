@@ -1,4 +1,4 @@
-/// What product-service looks up before it compares a count with its books.
+/// The lookup of departed bottles, which product-service needs to evaluate a stock count.
 @NullMarked
 package com.winemall.order.backoffice.stock;
 

@@ -1,4 +1,4 @@
-/// What the workbooks for people share: their texts in the reader's language, and the names of
+/// The shared parts of staff workbooks: their texts in the reader's language, and the names of
 /// buyers and wines.
 @NullMarked
 package com.winemall.order.backoffice.workbooks;

@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.WebRequest;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
-/// What visitors can read about ballots. It needs no sign-in, so all that is costly is cached.
+/// Serves the progress and files of ballots. They need no sign-in, so costly reads are cached.
 @Component
 public class PublishedBallotCache {
 

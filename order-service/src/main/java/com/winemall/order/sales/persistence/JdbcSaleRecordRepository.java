@@ -17,7 +17,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// What the tables of this module, and the view `sale_order`, have about one sale.
+/// Reads one sale's rows from the tables of this module and the view `sale_order`.
 record JdbcSaleRecordRepository(
         SaleId id,
         JdbcClient jdbc,

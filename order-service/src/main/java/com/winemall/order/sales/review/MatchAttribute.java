@@ -8,7 +8,7 @@ import java.util.HexFormat;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// What the orders or entries of different customers may have in common.
+/// An attribute that the orders or entries of different customers may share.
 enum MatchAttribute {
     MAILBOX,
     PHONE,

@@ -3,7 +3,7 @@ package com.winemall.order.sales.core.ballot;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// What a line of a ballot's outcomes says. The names are published, and
+/// One line in the file of a ballot's outcomes. The names are published, and
 /// docs/reference/admission-log.md explains them.
 public record BallotOutcome(
         Event event, int units, @Nullable By by, @Nullable String reason, @Nullable Instant dueAt) {

@@ -1,6 +1,6 @@
 package com.winemall.order.sales.core.ballot;
 
-/// What the file of a ballot's outcomes has said about a lot so far.
+/// The state of a lot, as last published in the file of a ballot's outcomes.
 ///
 /// @param held the units that the lot has now
 /// @param writtenOff the units written off; defined in [WonOrder], as are `removedByShop` and

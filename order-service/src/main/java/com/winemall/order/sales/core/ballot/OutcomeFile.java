@@ -4,7 +4,7 @@ import com.winemall.order.sales.core.sale.Shrinkage;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
-/// How far the file of a ballot's outcomes is written. `BallotOutcomePublisher` adds to it.
+/// The write position in the file of a ballot's outcomes. `BallotOutcomePublisher` adds to it.
 ///
 /// @param lastHash the hash of the last line; empty for an empty file
 /// @param wines what the file has said about each item so far

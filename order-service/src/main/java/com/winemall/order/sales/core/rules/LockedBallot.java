@@ -364,7 +364,7 @@ public final class LockedBallot {
         String sign(SaleId offer, String listHash);
     }
 
-    /// How much one transaction handles.
+    /// The batch sizes of one transaction.
     ///
     /// @param scores the lots that are scored. They never leave the database, which sorts all
     ///   entries for each page, so this page is much larger than the others

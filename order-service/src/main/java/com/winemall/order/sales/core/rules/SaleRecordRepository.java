@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What is stored about one sale outside its own row. The rules read only what they need.
+/// The shares, entries, requests and orders of one sale. The rules read only what they need.
 public interface SaleRecordRepository {
 
     /// Returns the whole list of an allocation, with its orders.

@@ -4,6 +4,6 @@ import com.winemall.contracts.CustomerGroupId;
 import com.winemall.tokens.Grade;
 import java.util.Set;
 
-/// What decides which tiers of a release a customer is in. Both values come from the access token,
-/// so an entry needs no query for them.
+/// The attributes that put a customer into the tiers of a release. Both values come from the access
+/// token, so an entry needs no query for them.
 public record Eligibility(Grade grade, Set<CustomerGroupId> groups) {}

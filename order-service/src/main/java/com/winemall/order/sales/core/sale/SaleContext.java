@@ -13,7 +13,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
-/// What the rules of a sale are given from outside.
+/// The time, IDs, settings and ports that the rules of a sale need.
 ///
 /// @param now the current time, read after locking the sale
 /// @param ids the ID generator for new orders

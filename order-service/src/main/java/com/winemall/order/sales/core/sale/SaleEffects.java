@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What the rules have decided apart from the sale's own row. The caller stores and sends all of it
+/// The orders, rows and messages that the rules of a sale have produced. The caller stores them
 /// with the same commit.
 ///
 /// @param shares the added or changed shares

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What one customer can do with a share of an allocation, in the transaction that has locked this
+/// The rules for one customer's share of an allocation, in the transaction that has locked this
 /// share. The sale cannot change meanwhile, but other customers can take their shares: the list has
 /// promised no unit twice, so no rule here depends on them.
 public final class LockedShare {
@@ -187,7 +187,7 @@ public final class LockedShare {
         return parts.stream().filter(it -> it.item.id().equals(item)).findAny().orElseThrow();
     }
 
-    /// What the customer has of one wine.
+    /// The customer's share of one wine.
     private record Part(Sale item, CustomerId customer, AllocationChanges list) {
 
         boolean wasOffered() {
