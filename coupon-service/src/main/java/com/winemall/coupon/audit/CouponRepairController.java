@@ -44,7 +44,7 @@ class CouponRepairController implements CouponRepairApi {
     }
 
     private boolean redeemLocked(UUID id, LostRedemption body, boolean preview) {
-        var code = NormalizedCode.of(body.promoCode()).map(NormalizedCode::symbols).orElse("");
+        var code = NormalizedCode.of(body.promoCode()).map(NormalizedCode::value).orElse("");
         // Commands lock the coupon, too, before they read its redemptions.
         if (!repository.lockAssigned(code)) {
             return redeemDiscountCode(id, body, preview);

@@ -4,10 +4,9 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.audit.order.CouponRepairApi;
 import com.winemall.audit.order.OrderTrace;
-import com.winemall.contracts.CustomerId;
 import com.winemall.coupon.campaign.DiscountCode;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Instant;
-import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -27,7 +26,8 @@ class CouponRepairRepository {
         return jdbc.sql(
                         """
                         select coalesce(coupon.customer_id, redemption.redeemed_by) as customer_id,
-                               coalesce(coupon.code, discount_code.code) as promo_code
+                               coalesce(coupon.code, discount_code.code) as promo_code,
+                               '[]'::jsonb as lines
                         from redemption
                         left join coupon on coupon.code_hash = sha256(redemption.coupon_code::bytea)
                         left join discount_code on discount_code.id = redemption.discount_code_id
@@ -35,11 +35,7 @@ class CouponRepairRepository {
                           and coalesce(coupon.code, discount_code.code) is not null
                         """)
                 .param("id", orderId)
-                .query((row, _) ->
-                        new OrderTrace(
-                                new CustomerId(row.getObject("customer_id", UUID.class)),
-                                List.of(),
-                                row.getString("promo_code")))
+                .query(RecordMapper.of(OrderTrace.class))
                 .optional()
                 .orElse(OrderTrace.NONE);
     }

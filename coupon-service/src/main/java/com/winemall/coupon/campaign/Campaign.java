@@ -1,6 +1,7 @@
 package com.winemall.coupon.campaign;
 
 import com.winemall.contracts.CampaignId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param closedAt when staff ended the campaign early; otherwise absent
 /// @param lotteryHash the hash of the lottery secret, which orders the claims made in the last
 ///   second before `validFrom`
+@RecordBuilder
 public record Campaign(
         CampaignId id,
         String name,
@@ -31,27 +33,12 @@ public record Campaign(
         Instant validUntil,
         Instant createdAt,
         @Nullable Instant closedAt,
-        @Nullable String lotteryHash) {
+        @Nullable String lotteryHash)
+        implements CampaignBuilder.With {
 
     /// The most coupons that can be issued at once.
     public static final int QUANTITY_MAX = 1_000_000;
 
     /// The most coupons that a campaign can have in total.
     public static final int TOTAL_MAX = 10_000_000;
-
-    Campaign withLotteryHash(String hash) {
-        return new Campaign(
-                id,
-                name,
-                discount,
-                minimumSubtotal,
-                quantity,
-                remaining,
-                waiting,
-                validFrom,
-                validUntil,
-                createdAt,
-                closedAt,
-                hash);
-    }
 }

@@ -14,8 +14,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What operators have decided about a campaign. Claims and redemptions read the same row with SQL,
-/// and never change it.
+/// A campaign's terms, as staff have entered them. Claims and redemptions read the same row with
+/// SQL, and never change it.
 @Entity
 @Table(name = "campaign")
 public final class CampaignDefinition extends EntityWithAssignedId<UUID> {

@@ -1,11 +1,7 @@
 package com.winemall.coupon.campaign;
 
-import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
-
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Instant;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The terms of all coupons of a campaign.
@@ -13,21 +9,19 @@ import org.jspecify.annotations.Nullable;
 /// @param minimumSubtotal the minimum order subtotal, in minor units
 public record CouponTerms(Discount discount, long minimumSubtotal, Validity validity) {
 
-    /// Reads columns of the table `campaign` or `discount_code`.
-    public static CouponTerms read(ResultSet row) throws SQLException {
-        return new CouponTerms(
-                new Discount(
-                        Discount.Kind.valueOf(row.getString("discount_type")),
-                        row.getLong("discount_value"),
-                        row.getObject("discount_max", Long.class)),
-                row.getLong("minimum_subtotal"),
-                new Validity(
-                        instantOrNull(row, "valid_from"),
-                        Objects.requireNonNullElse(
-                                instantOrNull(row, "valid_until"), Instant.MAX)));
+    /// Maps a record that contains terms to the columns of `campaign` or `discount_code`.
+    public static <R extends Record> RecordMapper<R> mapperOf(Class<R> type) {
+        return RecordMapper.of(type)
+                .flatten(CouponTerms.class, Discount.class, Validity.class)
+                .rename("discount.type", "discount_type")
+                .rename("discount.value", "discount_value")
+                .rename("discount.max", "discount_max")
+                .rename("validity.from", "valid_from")
+                .rename("validity.until", "valid_until")
+                .nullFor("validity.until", Instant.MAX);
     }
 
-    /// When the coupons of a campaign can be claimed and used.
+    /// The period in which a campaign's coupons can be claimed and used.
     ///
     /// @param from the start time, or null if unbounded
     /// @param until the end time, exclusive; [Instant#MAX] if unbounded

@@ -8,18 +8,15 @@ import com.winemall.contracts.PromoCode;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
@@ -55,6 +52,9 @@ public class DiscountCodeRepository {
                          order by code, closed_at desc nulls first)
             order by id
             """;
+
+    private static final RecordMapper<DiscountCode> CODE =
+            CouponTerms.mapperOf(DiscountCode.class).flatten(EligibleLines.class);
 
     private final JdbcClient jdbc;
 
@@ -168,11 +168,7 @@ public class DiscountCodeRepository {
         if (codes.isEmpty()) {
             return List.of();
         }
-        var found =
-                jdbc.sql(sql)
-                        .param("codes", texts(codes, code -> code))
-                        .query(DiscountCodeRepository::discountCode)
-                        .list();
+        var found = jdbc.sql(sql).param("codes", texts(codes, code -> code)).query(CODE).list();
         return found.stream()
                 .map(code ->
                         new DiscountCodeUsage(
@@ -195,8 +191,8 @@ public class DiscountCodeRepository {
     }
 
     private Map<String, Integer> usesBy(Set<String> mailboxHashes, DiscountCode code) {
-        Map<String, Integer> uses = new HashMap<>();
-        jdbc.sql(
+        return jdbc
+                .sql(
                         """
                         select mailbox_hash, count(*) as uses
                         from redemption
@@ -206,20 +202,11 @@ public class DiscountCodeRepository {
                         """)
                 .param("id", code.id().value())
                 .param("mailboxHashes", texts(mailboxHashes, hash -> hash))
-                .query(row -> {
-                    uses.put(row.getString("mailbox_hash"), row.getInt("uses"));
-                });
-        return uses;
+                .query(RecordMapper.of(MailboxUses.class))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(MailboxUses::mailboxHash, MailboxUses::uses));
     }
 
-    private static DiscountCode discountCode(ResultSet row, int number) throws SQLException {
-        return new DiscountCode(
-                new CampaignId(row.getObject("id", UUID.class)),
-                row.getString("code"),
-                CouponTerms.read(row),
-                RecordMapper.read(row, EligibleLines.class),
-                row.getObject("uses_max", Integer.class),
-                row.getObject("uses_per_customer", Integer.class),
-                row.getInt("revision"));
-    }
+    private record MailboxUses(String mailboxHash, int uses) {}
 }

@@ -142,10 +142,10 @@ class CouponIssuer implements PoolOwner {
     }
 
     @Override
-    public void settled(UUID poolId, long withdrawn) {
+    public void settled(UUID poolId, long unclaimed) {
         log.atInfo()
                 .addKeyValue("campaignId", poolId)
-                .addKeyValue("left", withdrawn)
+                .addKeyValue("left", unclaimed)
                 .log("campaign ended");
     }
 

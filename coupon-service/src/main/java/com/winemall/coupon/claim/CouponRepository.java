@@ -1,7 +1,6 @@
 package com.winemall.coupon.claim;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.github.benmanes.caffeine.cache.Cache;
@@ -14,12 +13,12 @@ import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -67,28 +66,26 @@ class CouponRepository {
 
     /// Returns the name and the end of these campaigns, for use in events and emails.
     Map<UUID, Title> titles(Set<UUID> campaignIds) {
-        Map<UUID, Title> titles = new HashMap<>();
-        jdbc.sql("select id, name, valid_until from campaign where id = any(:ids::uuid[])")
+        return jdbc
+                .sql("select id, name, valid_until from campaign where id = any(:ids::uuid[])")
                 .param("ids", texts(campaignIds, id -> id))
-                .query(row -> {
-                    titles.put(
-                            row.getObject("id", UUID.class),
-                            new Title(row.getString("name"), instant(row, "valid_until")));
-                });
-        return titles;
+                .query(RecordMapper.of(Title.class))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Title::id, it -> it));
     }
 
     Optional<NormalizedCode> codeOf(CampaignId campaignId, CustomerId owner) {
         return jdbc.sql(
                         """
-                        select code
+                        select code as value
                         from coupon
                         where campaign_id = :campaign and customer_id = :owner
                           and state = 'ASSIGNED'
                         """)
                 .param("campaign", campaignId.value())
                 .param("owner", owner.value())
-                .query((row, _) -> new NormalizedCode(row.getString("code")))
+                .query(RecordMapper.of(NormalizedCode.class))
                 .optional();
     }
 
@@ -139,7 +136,7 @@ class CouponRepository {
                           and state = 'ASSIGNED'
                         for no key update
                         """)
-                .param("code", code.symbols())
+                .param("code", code.value())
                 .param("owner", owner.value())
                 .query(RecordMapper.of(Coupon.class))
                 .optional();
@@ -154,7 +151,7 @@ class CouponRepository {
                                        from redemption
                                        where coupon_code = :code and state = 'REDEEMED')
                         """)
-                .param("code", coupon.code().symbols())
+                .param("code", coupon.code().value())
                 .query(Boolean.class)
                 .single();
     }
@@ -168,10 +165,10 @@ class CouponRepository {
                         where code_hash = sha256(:code::bytea)
                         """)
                 .param("now", utc(now))
-                .param("code", coupon.code().symbols())
+                .param("code", coupon.code().value())
                 .update();
     }
 
     /// The name and the end of a campaign.
-    record Title(String name, Instant validUntil) {}
+    record Title(UUID id, String name, Instant validUntil) {}
 }

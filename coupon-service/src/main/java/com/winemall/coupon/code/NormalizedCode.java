@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 /// A coupon code: 16 symbols of Crockford's base 32. Typed codes may have lower case letters,
 /// hyphens, spaces, and letters that look like digits.
 ///
-/// @param symbols the code without hyphens, as stored
-public record NormalizedCode(String symbols) implements Comparable<NormalizedCode> {
+/// @param value the code without hyphens, as stored
+public record NormalizedCode(String value) implements Comparable<NormalizedCode> {
 
     static final String ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
     static final int LENGTH = 16;
@@ -20,7 +20,7 @@ public record NormalizedCode(String symbols) implements Comparable<NormalizedCod
     private static final Pattern INPUT_FORMAT = Pattern.compile("[0-9A-Za-z -]{16,64}");
 
     public NormalizedCode {
-        if (!isValid(symbols)) {
+        if (!isValid(value)) {
             throw new IllegalArgumentException("invalid coupon code");
         }
     }
@@ -30,9 +30,9 @@ public record NormalizedCode(String symbols) implements Comparable<NormalizedCod
         var bytes = new byte[LENGTH];
         random.nextBytes(bytes);
         var symbols = new StringBuilder(LENGTH);
-        for (byte value : bytes) {
+        for (byte next : bytes) {
             // 256 is a multiple of 32, so all symbols are equally likely.
-            symbols.append(ALPHABET.charAt(Byte.toUnsignedInt(value) % 32));
+            symbols.append(ALPHABET.charAt(Byte.toUnsignedInt(next) % 32));
         }
         return new NormalizedCode(symbols.toString());
     }
@@ -58,7 +58,7 @@ public record NormalizedCode(String symbols) implements Comparable<NormalizedCod
 
     /// In groups of four, as displayed.
     public PromoCode readable() {
-        var groups = new StringBuilder(symbols);
+        var groups = new StringBuilder(value);
         for (int end = LENGTH - GROUP; end > 0; end -= GROUP) {
             groups.insert(end, '-');
         }
@@ -72,11 +72,11 @@ public record NormalizedCode(String symbols) implements Comparable<NormalizedCod
 
     @Override
     public int compareTo(NormalizedCode other) {
-        return symbols.compareTo(other.symbols);
+        return value.compareTo(other.value);
     }
 
     @Override
     public String toString() {
-        return symbols;
+        return value;
     }
 }

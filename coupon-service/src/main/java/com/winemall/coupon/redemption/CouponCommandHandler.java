@@ -44,7 +44,7 @@ public class CouponCommandHandler {
                     .addKeyValue("reply", reply.getClass().getSimpleName())
                     .log("coupon command handled");
         }
-        redemptions.store(batch, now);
+        redemptions.store(batch.changed(), now);
         attempts.recordFailures(batch.failedAttempts());
         return replies;
     }

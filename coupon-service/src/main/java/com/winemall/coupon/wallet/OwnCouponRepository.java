@@ -5,17 +5,18 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.coupon.campaign.CouponTerms;
 import com.winemall.coupon.code.NormalizedCode;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /// Reads a customer's coupons, with the orders that use them.
 @Repository
 class OwnCouponRepository {
+
+    private static final RecordMapper<Row> ROW = CouponTerms.mapperOf(Row.class);
 
     private final JdbcClient jdbc;
 
@@ -44,7 +45,7 @@ class OwnCouponRepository {
                         .param("customer", owner.value())
                         .param("size", paging.size())
                         .param("offset", paging.offset())
-                        .query(OwnCouponRepository::ownCoupon)
+                        .query((row, number) -> ROW.mapRow(row, number).toOwnCoupon())
                         .list();
         long total =
                 jdbc.sql(
@@ -59,17 +60,19 @@ class OwnCouponRepository {
         return PageOf.of(content, paging, total);
     }
 
-    private static OwnCoupon ownCoupon(ResultSet row, int number) throws SQLException {
-        var terms = CouponTerms.read(row);
-        var order = row.getObject("order_id", UUID.class);
-        return new OwnCoupon(
-                new NormalizedCode(row.getString("code")).readable(),
-                new CampaignId(row.getObject("id", UUID.class)),
-                terms.discount(),
-                terms.minimumSubtotal(),
-                order != null,
-                order == null ? null : new OrderId(order),
-                terms.validity().from(),
-                terms.validity().until());
+    private record Row(
+            NormalizedCode code, CampaignId id, CouponTerms terms, @Nullable OrderId orderId) {
+
+        OwnCoupon toOwnCoupon() {
+            return new OwnCoupon(
+                    code.readable(),
+                    id,
+                    terms.discount(),
+                    terms.minimumSubtotal(),
+                    orderId != null,
+                    orderId,
+                    terms.validity().from(),
+                    terms.validity().until());
+        }
     }
 }

@@ -2,11 +2,15 @@ package com.winemall.coupon.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.audit.order.OrderTrace;
 import com.winemall.coupon.CouponServiceTest;
 import com.winemall.coupon.Mall;
+import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @CouponServiceTest
@@ -103,6 +107,16 @@ class AuditIT {
                 .update();
         assertThat(broken).hasSize(3);
         assertThat(mall.broken()).isEmpty();
+    }
+
+    @Test
+    void an_order_is_traced_to_its_customer_and_coupon(@Autowired CouponRepairRepository repairs) {
+        var customer = mall.aCustomer();
+        var code = mall.couponOf(mall.campaignOf(1), customer).value().replace("-", "");
+        var order = mall.anOrder().value();
+        repairs.addRedemption(order, code, 1, Instant.EPOCH);
+
+        assertThat(repairs.trace(order)).isEqualTo(new OrderTrace(customer, List.of(), code));
     }
 
     @Test

@@ -50,7 +50,7 @@ class NormalizedCodeTest {
 
     @Test
     void very_long_text_is_not_a_code() {
-        assertThat(NormalizedCode.parse("-".repeat(1_000_000) + CODE.symbols())).isEmpty();
+        assertThat(NormalizedCode.parse("-".repeat(1_000_000) + CODE.value())).isEmpty();
     }
 
     @Test
@@ -77,7 +77,7 @@ class NormalizedCodeTest {
             var code = NormalizedCode.random(random);
             fresh.add(code);
             for (int place = 0; place < NormalizedCode.LENGTH; place++) {
-                seen.add(place + ":" + code.symbols().charAt(place));
+                seen.add(place + ":" + code.value().charAt(place));
             }
         }
 

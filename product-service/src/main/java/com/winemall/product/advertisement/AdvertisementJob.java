@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -183,7 +182,7 @@ class AdvertisementJob implements StockWatcher, PollingJob {
     private List<ProductId> availableSince(Instant since, int max) {
         return jdbc.sql(
                         """
-                        select product_id
+                        select product_id as value
                         from ad_suspension
                         where available_since <= :since
                         order by product_id
@@ -191,7 +190,7 @@ class AdvertisementJob implements StockWatcher, PollingJob {
                         """)
                 .param("since", utc(since))
                 .param("max", max)
-                .query((row, _) -> new ProductId(row.getObject("product_id", UUID.class)))
+                .query(RecordMapper.of(ProductId.class))
                 .list();
     }
 

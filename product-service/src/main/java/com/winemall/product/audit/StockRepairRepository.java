@@ -3,7 +3,7 @@ package com.winemall.product.audit;
 import com.winemall.audit.order.OrderTrace;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.ProductId;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -25,18 +25,15 @@ class StockRepairRepository {
     OrderTrace trace(UUID orderId) {
         var customer =
                 jdbc.sql(
-                                "select customer_id from stock_hold where order_id = :id and customer_id is not null limit 1")
+                                "select customer_id as value from stock_hold where order_id = :id and customer_id is not null limit 1")
                         .param("id", orderId)
-                        .query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class)))
+                        .query(RecordMapper.of(CustomerId.class))
                         .optional();
         var lines =
                 jdbc.sql(
-                                "select product_id, quantity from stock_hold where order_id = :id order by product_id")
+                                "select product_id, quantity, null as unit_price, null as item_id from stock_hold where order_id = :id order by product_id")
                         .param("id", orderId)
-                        .query((row, _) ->
-                                new OrderLine(
-                                        new ProductId(row.getObject("product_id", UUID.class)),
-                                        row.getInt("quantity")))
+                        .query(RecordMapper.of(OrderLine.class))
                         .list();
         return new OrderTrace(customer.orElse(null), lines, null);
     }

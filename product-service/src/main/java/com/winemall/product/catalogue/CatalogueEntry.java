@@ -13,8 +13,8 @@ import java.util.UUID;
 import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.type.SqlTypes;
 
-/// What the merchant has entered about a product. The columns for searching and sorting belong to
-/// the module `search`, so a change of this entity never writes them.
+/// The merchant's data of a product. The columns for searching and sorting belong to the module
+/// `search`, so a change of this entity never writes them.
 @Entity
 @Table(name = "product")
 @SuppressWarnings("UnusedVariable") // ProductRowRepository reads the columns with SQL.

@@ -114,7 +114,7 @@ public class PhotoDownloadRepository implements RetentionPolicyProvider {
         var wines =
                 jdbc.sql(
                                 """
-                                select id from product
+                                select id as value from product
                                 where id in (select product_id from photo_download d
                                              where import_id = :id and state = 'STORED'
                                                and exists (select from product p where p.id = d.product_id)
@@ -126,7 +126,7 @@ public class PhotoDownloadRepository implements RetentionPolicyProvider {
                                 """)
                         .param("id", importId)
                         .param("max", PHOTOS_PER_UNDO)
-                        .query((row, _) -> new ProductId(row.getObject("id", UUID.class)))
+                        .query(RecordMapper.of(ProductId.class))
                         .list();
         // A stored row without a hash has found its photo already there. It is deleted too, because
         // that photo may be among those that are removed.
@@ -148,24 +148,21 @@ public class PhotoDownloadRepository implements RetentionPolicyProvider {
 
     public ImportedPhotos of(UUID importId) {
         var failures = failuresOf(importId);
-        return jdbc.sql(
-                        """
-                        select count(*) filter (where state = 'WAITING') as waiting,
-                               count(*) filter (where state = 'STORED') as stored,
-                               count(*) filter (where state = 'SKIPPED') as skipped,
-                               count(*) filter (where state = 'FAILED') as failed
-                        from photo_download d
-                        where import_id = :id and exists (select from product p where p.id = d.product_id)
-                        """)
-                .param("id", importId)
-                .query((row, _) ->
-                        new ImportedPhotos(
-                                row.getInt("waiting"),
-                                row.getInt("stored"),
-                                row.getInt("skipped"),
-                                row.getInt("failed"),
-                                failures))
-                .single();
+        var counts =
+                jdbc.sql(
+                                """
+                                select count(*) filter (where state = 'WAITING') as waiting,
+                                       count(*) filter (where state = 'STORED') as stored,
+                                       count(*) filter (where state = 'SKIPPED') as skipped,
+                                       count(*) filter (where state = 'FAILED') as failed
+                                from photo_download d
+                                where import_id = :id and exists (select from product p where p.id = d.product_id)
+                                """)
+                        .param("id", importId)
+                        .query(RecordMapper.of(Counts.class))
+                        .single();
+        return new ImportedPhotos(
+                counts.waiting, counts.stored, counts.skipped, counts.failed, failures);
     }
 
     private List<FailedPhoto> failuresOf(UUID importId) {
@@ -295,4 +292,6 @@ public class PhotoDownloadRepository implements RetentionPolicyProvider {
     record Leased(long id, ProductId productId, String address, int attempt) {}
 
     private record Named(ProductId wine, String address, boolean isSurplus) {}
+
+    private record Counts(int waiting, int stored, int skipped, int failed) {}
 }

@@ -4,7 +4,7 @@ import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// Where the operator allows photos to be downloaded from.
+/// The sources from which the operator allows photo downloads.
 ///
 /// @param privateNetworks the private CIDR ranges, such as `10.1.0.0/16`, that are exempt from SSRF
 ///   protection

@@ -7,12 +7,8 @@ import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductProblem;
 import com.winemall.product.catalogue.ProductsStored.Indexing;
 import com.winemall.product.stock.OpenOrderRepository;
-import com.winemall.product.stock.ReviewStockHandler;
-import com.winemall.settings.Gtin;
 import com.winemall.settings.MicroCacheRequest;
-import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
-import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.IdempotencyService;
@@ -25,19 +21,15 @@ import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
-import jakarta.validation.Validator;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.net.URI;
-import java.time.Clock;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
-import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PatchMapping;
@@ -58,49 +50,28 @@ class ProductController {
     private static final int CHANGED_TOGETHER_MAX = 200;
 
     private final ProductUsageRepository usage;
-    private final ProductRowRepository rows;
-    private final FormerPriceRepository formerPrices;
-    private final ProductWriter products;
     private final ProductQueryRepository queries;
-    private final ReviewStockHandler reviewing;
+    private final AddProductHandler adding;
+    private final ChangeProductHandler changing;
     private final DeleteProductHandler deleting;
     private final OpenOrderRepository openOrders;
     private final IdempotencyService idempotency;
-    private final TransactionOperations transaction;
-    private final IdGenerator ids;
-    private final Clock clock;
-    private final ProductFieldBinder fields;
-    private final ProductFieldBinder changedFields;
 
     ProductController(
             ProductUsageRepository usage,
-            ProductRowRepository rows,
-            FormerPriceRepository formerPrices,
-            ProductWriter products,
             ProductQueryRepository queries,
-            ReviewStockHandler reviewing,
+            AddProductHandler adding,
+            ChangeProductHandler changing,
             DeleteProductHandler deleting,
             OpenOrderRepository openOrders,
-            IdempotencyService idempotency,
-            TransactionOperations transaction,
-            IdGenerator ids,
-            Clock clock,
-            JsonMapper json,
-            Validator validator) {
+            IdempotencyService idempotency) {
         this.usage = usage;
-        this.rows = rows;
-        this.formerPrices = formerPrices;
-        this.products = products;
         this.queries = queries;
-        this.reviewing = reviewing;
+        this.adding = adding;
+        this.changing = changing;
         this.deleting = deleting;
         this.openOrders = openOrders;
         this.idempotency = idempotency;
-        this.transaction = transaction;
-        this.ids = ids;
-        this.clock = clock;
-        this.fields = new ProductFieldBinder(json, validator);
-        this.changedFields = fields.strict();
     }
 
     /// @param id the product ID
@@ -161,7 +132,7 @@ class ProductController {
     @RolesAllowed("CELLAR")
     @GetMapping("/stock/unclaimed")
     List<ProductQueryRepository.UnclaimedUnits> unclaimed(@Valid CountedWines wines) {
-        return queries.unclaimed(wines.ids(), clock.instant());
+        return queries.unclaimed(wines.ids());
     }
 
     @Operation(
@@ -198,16 +169,12 @@ class ProductController {
             responseCode = "201",
             content = @Content(schema = @Schema(implementation = Product.class)))
     ResponseEntity<?> add(Caller caller, HttpServletRequest request, @RequestBody ObjectNode body) {
-        var product = fields.ofRequest(body);
+        var product = adding.parse(body);
         return idempotency.once(caller, request, product, () -> add(product));
     }
 
     private ResponseEntity<Product> add(NewProduct product) {
-        rejectIfAny(product.wine().bottling().contradictions());
-        rejectMistyped(product.wine().barcode(), null);
-        var id = new ProductId(ids.next());
-        products.addAll(Map.of(id, product), clock.instant(), Indexing.NOW);
-        reviewing.handleAll(Map.of(id, product.takesOrders()));
+        var id = adding.handle(product);
         return ResponseEntity.created(URI.create("/api/products/" + id)).body(found(id));
     }
 
@@ -237,8 +204,7 @@ class ProductController {
     ChangedProduct change(@PathVariable UUID id, @RequestBody ObjectNode body) {
         var productId = new ProductId(id);
         var change = new ProductChange(body);
-        rejectIfAny(change.violations());
-        transaction.executeWithoutResult(_ -> apply(List.of(productId), change, Indexing.NOW));
+        changing.handle(List.of(productId), change, Indexing.NOW);
         var product = found(productId);
         return new ChangedProduct(
                 product,
@@ -260,42 +226,7 @@ class ProductController {
     void changeInBulk(@Valid @RequestBody ProductsChange body) {
         var productIds = body.ids().stream().map(ProductId::new).toList();
         var change = new ProductChange(JsonMapper.shared().valueToTree(body.change()));
-        rejectIfAny(change.violations());
-        transaction.executeWithoutResult(_ -> apply(productIds, change, Indexing.BY_JOB));
-    }
-
-    private void apply(List<ProductId> productIds, ProductChange change, Indexing indexing) {
-        var stored = rows.lock(productIds);
-        Map<ProductId, NewProduct> changed = new HashMap<>();
-        Map<ProductId, Boolean> takingOrders = new HashMap<>();
-        for (var id : productIds) {
-            var before = stored.get(id);
-            if (before == null) {
-                throw ProductProblem.notFound(id);
-            }
-            var product = changedFields.ofRequest(change.applyTo(before));
-            rejectMistyped(product.wine().barcode(), before.wine().barcode());
-            changed.put(id, product);
-            takingOrders.put(id, product.takesOrders());
-        }
-        // Each step below locks the stock of only some wines, which could deadlock with orders.
-        if (changed.size() > 1) {
-            usage.lock(productIds);
-        }
-        products.changeAll(changed, clock.instant(), indexing);
-        changed.values()
-                .forEach(product -> rejectIfAny(product.wine().bottling().contradictions()));
-        if (change.endsPriceCut()) {
-            productIds.forEach(formerPrices::markNotEstablished);
-        }
-        reviewing.handleAll(takingOrders);
-    }
-
-    /// An invalid barcode that is already stored does not keep the wine from being changed.
-    private static void rejectMistyped(@Nullable String barcode, @Nullable String stored) {
-        if (barcode != null && !barcode.equals(stored) && !Gtin.isValid(barcode)) {
-            throw ProblemException.invalid("barcode", Barcode.WRONG_CHECK_DIGIT);
-        }
+        changing.handle(productIds, change, Indexing.BY_JOB);
     }
 
     /// @param id the product ID
@@ -332,14 +263,8 @@ class ProductController {
         }
     }
 
-    private static void rejectIfAny(List<InvalidField> violations) {
-        if (!violations.isEmpty()) {
-            throw ProblemException.invalid(violations);
-        }
-    }
-
     private Product found(ProductId id) {
-        return queries.find(id, clock.instant()).orElseThrow(() -> ProductProblem.notFound(id));
+        return queries.find(id).orElseThrow(() -> ProductProblem.notFound(id));
     }
 
     /// @param ids the product IDs, at most 100

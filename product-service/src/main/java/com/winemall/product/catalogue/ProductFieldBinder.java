@@ -1,11 +1,14 @@
 package com.winemall.product.catalogue;
 
+import com.winemall.settings.Gtin;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
 import jakarta.validation.Validator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.DeserializationFeature;
@@ -14,6 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Makes a product of its fields, and checks them. A new wine, a changed wine and a row of a file
 /// all pass through here, so they have the same rules.
+@Component
 public final class ProductFieldBinder {
 
     private static final TypeReference<Map<String, String>> TEXTS = new TypeReference<>() {};
@@ -30,7 +34,7 @@ public final class ProductFieldBinder {
 
     /// Returns a reader that rejects unknown fields of nested objects, as every `PATCH` does. If a
     /// score's misspelt `outOf` were ignored, its points would be shown on another scale.
-    ProductFieldBinder strict() {
+    public ProductFieldBinder strict() {
         return new ProductFieldBinder(
                 json.rebuild().enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build(),
                 validator);
@@ -103,6 +107,19 @@ public final class ProductFieldBinder {
             return product;
         } catch (JacksonException e) {
             throw ProblemException.unreadable(e);
+        }
+    }
+
+    /// An invalid barcode that is already stored does not keep the wine from being changed.
+    public static void rejectMistyped(@Nullable String barcode, @Nullable String stored) {
+        if (barcode != null && !barcode.equals(stored) && !Gtin.isValid(barcode)) {
+            throw ProblemException.invalid("barcode", Barcode.WRONG_CHECK_DIGIT);
+        }
+    }
+
+    public static void rejectIfAny(List<InvalidField> violations) {
+        if (!violations.isEmpty()) {
+            throw ProblemException.invalid(violations);
         }
     }
 }

@@ -3,6 +3,7 @@ package com.winemall.product.catalogue;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.TitleColumns;
@@ -12,12 +13,13 @@ import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.clients.api.StockLookupApi;
 import com.winemall.starter.clients.api.StockLookupApi.WineStock;
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import com.winemall.starter.database.jdbc.RecordMapper;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -90,19 +92,36 @@ public class ProductQueryRepository {
             """
                     .formatted(ProductRowRepository.WINE, UNCLAIMED_FROM_STOCK);
 
-    private final JdbcClient jdbc;
+    private static final String LEVELS =
+            """
+            select product_id, sku, on_hand, case when for_sale then unclaimed else 0 end as available
+            from (select s.product_id, p.sku, s.on_hand, s.for_sale, %s) levels
+            """
+                    .formatted(UNCLAIMED_FROM_STOCK);
 
+    private static final RecordMapper<Row> ROW = RecordMapper.of(Row.class).flatten(Units.class);
+    private static final RecordMapper<UnclaimedUnits> UNCLAIMED_UNITS =
+            RecordMapper.of(UnclaimedUnits.class)
+                    .rename("productId", "id")
+                    .rename("units", "unclaimed");
+
+    private final JdbcClient jdbc;
     private final TermCache terms;
     private final PriceSettings prices;
     private final CurrentSettings settings;
+    private final Clock clock;
 
     ProductQueryRepository(
-            JdbcClient jdbc, TermCache terms, PriceSettings prices, CurrentSettings settings) {
+            JdbcClient jdbc,
+            TermCache terms,
+            PriceSettings prices,
+            CurrentSettings settings,
+            Clock clock) {
         this.jdbc = jdbc;
-
         this.terms = terms;
         this.prices = prices;
         this.settings = settings;
+        this.clock = clock;
     }
 
     /// Returns the products in the order of these ids. Unknown ids are left out.
@@ -113,51 +132,38 @@ public class ProductQueryRepository {
     /// Returns what price terms need to know about these products. Unknown ids are left out.
     public List<PriceTerms.Wine> priceFacts(Collection<ProductId> ids, Instant now) {
         return jdbc.sql(
-                        "select id, product.type, found.price_before from ("
+                        "select id as product_id, product.type, found.price_before is not null as reduced from ("
                                 + PRODUCTS
                                 + "where p.id = any(:ids::uuid[])) found join product using (id)")
                 .param("now", utc(now))
                 .param("comparedWith", comparedWith())
                 .param("ids", texts(ids, ProductId::value))
-                .query((row, _) ->
-                        new PriceTerms.Wine(
-                                new ProductId(row.getObject("id", UUID.class)),
-                                row.getString("type"),
-                                row.getObject("price_before") != null))
+                .query(RecordMapper.of(PriceTerms.Wine.class))
                 .list();
     }
 
-    Optional<Product> find(ProductId id, Instant now) {
-        return select(id, now).query(products()).optional();
+    Optional<Product> find(ProductId id) {
+        return select(id).query(products()).optional();
     }
 
-    StockLookupApi.UnclaimedUnits unclaimed(ProductId id, Instant now) {
-        return select(id, now)
-                .query((row, _) ->
-                        new StockLookupApi.UnclaimedUnits(row.getInt("unclaimed"), available(row)))
-                .optional()
-                .orElse(new StockLookupApi.UnclaimedUnits(0, 0));
+    StockLookupApi.UnclaimedUnits unclaimed(ProductId id) {
+        var units =
+                select(id)
+                        .query(RecordMapper.of(Units.class))
+                        .optional()
+                        .orElse(new Units(id, 0, false));
+        return new StockLookupApi.UnclaimedUnits(units.unclaimed, units.available());
     }
 
     /// Unknown ids are left out.
-    List<UnclaimedUnits> unclaimed(List<UUID> ids, Instant now) {
-        return select(ids, now)
-                .query((row, _) ->
-                        new UnclaimedUnits(
-                                new ProductId(row.getObject("id", UUID.class)),
-                                row.getInt("unclaimed")))
-                .list();
+    List<UnclaimedUnits> unclaimed(List<UUID> ids) {
+        return select(ids, clock.instant()).query(UNCLAIMED_UNITS).list();
     }
 
-    List<WineStock> levels(Instant now) {
-        return jdbc.sql("select p.id, p.sku, s.on_hand, s.for_sale, " + UNCLAIMED_FROM_STOCK)
-                .param("now", utc(now))
-                .query((row, _) ->
-                        new WineStock(
-                                row.getObject("id", UUID.class),
-                                row.getString("sku"),
-                                row.getInt("on_hand"),
-                                available(row)))
+    List<WineStock> levels() {
+        return jdbc.sql(LEVELS)
+                .param("now", utc(clock.instant()))
+                .query(RecordMapper.of(WineStock.class))
                 .list();
     }
 
@@ -170,9 +176,9 @@ public class ProductQueryRepository {
                 .param("ids", texts(ids, id -> id));
     }
 
-    private JdbcClient.StatementSpec select(ProductId id, Instant now) {
+    private JdbcClient.StatementSpec select(ProductId id) {
         return jdbc.sql(PRODUCTS + "where p.id = :id")
-                .param("now", utc(now))
+                .param("now", utc(clock.instant()))
                 .param("comparedWith", comparedWith())
                 .param("id", id.value());
     }
@@ -183,29 +189,41 @@ public class ProductQueryRepository {
 
     private RowMapper<Product> products() {
         var lists = terms.get();
-        return (row, _) -> product(row, lists);
+        return (row, number) -> ROW.mapRow(row, number).toProduct(lists);
     }
 
-    private static int available(ResultSet row) throws SQLException {
-        return row.getBoolean("for_sale") ? row.getInt("unclaimed") : 0;
+    private record Units(ProductId id, int unclaimed, boolean forSale) {
+
+        int available() {
+            return forSale ? unclaimed : 0;
+        }
     }
 
-    private static Product product(ResultSet row, TermLists lists) throws SQLException {
-        var wine = ProductRowRepository.wine(row);
-        var photos = List.of((String[]) row.getArray("photos").getArray());
-        return new Product(
-                new ProductId(row.getObject("id", UUID.class)),
-                TitleColumns.ofJson(row.getString("title")),
-                wine,
-                ProductRowRepository.translations(row),
-                row.getObject("price_before", Long.class),
-                available(row),
-                row.getBoolean("for_sale"),
-                row.getBoolean("advertised_now"),
-                row.getInt("waiting"),
-                photos.isEmpty() ? null : photos.getFirst(),
-                photos,
-                Localized.of(lists, wine));
+    private record Row(
+            Units units,
+            LocalizedText title,
+            Wine wine,
+            Map<String, Map<String, String>> translations,
+            @Nullable Long priceBefore,
+            boolean advertisedNow,
+            int waiting,
+            List<String> photos) {
+
+        Product toProduct(TermLists lists) {
+            return new Product(
+                    units.id,
+                    TitleColumns.withKorean(title),
+                    wine,
+                    new Translations(translations),
+                    priceBefore,
+                    units.available(),
+                    units.forSale,
+                    advertisedNow,
+                    waiting,
+                    photos.isEmpty() ? null : photos.getFirst(),
+                    photos,
+                    Localized.of(lists, wine));
+        }
     }
 
     /// A product's unreserved stock.

@@ -6,13 +6,12 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.ProductId;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Propagation;
@@ -64,24 +63,22 @@ public class ProductRepository {
     }
 
     private void storePrices(List<Map.Entry<ProductId, Long>> prices, Instant now) {
-        Map<ProductId, Long> endedPrices = new HashMap<>();
-        jdbc.sql(
-                        """
-                        update product p set price = next.price, updated_at = :now
-                        from unnest(:ids::uuid[], :prices::bigint[]) next (id, price)
-                        join product ended on ended.id = next.id
-                        where p.id = next.id
-                        returning p.id, ended.price
-                        """)
-                .param("ids", texts(prices, Map.Entry::getKey))
-                .param("prices", texts(prices, Map.Entry::getValue))
-                .param("now", utc(now))
-                .query(
-                        (RowCallbackHandler)
-                                row ->
-                                        endedPrices.put(
-                                                new ProductId(row.getObject("id", UUID.class)),
-                                                row.getLong("price")));
-        formerPrices.add(endedPrices, now);
+        var ended =
+                jdbc.sql(
+                                """
+                                update product p set price = next.price, updated_at = :now
+                                from unnest(:ids::uuid[], :prices::bigint[]) next (id, price)
+                                join product ended on ended.id = next.id
+                                where p.id = next.id
+                                returning p.id, ended.price
+                                """)
+                        .param("ids", texts(prices, Map.Entry::getKey))
+                        .param("prices", texts(prices, Map.Entry::getValue))
+                        .param("now", utc(now))
+                        .query(RecordMapper.of(Price.class))
+                        .list();
+        formerPrices.add(ended.stream().collect(Collectors.toMap(Price::id, Price::price)), now);
     }
+
+    private record Price(ProductId id, long price) {}
 }

@@ -8,8 +8,6 @@ import com.winemall.starter.clients.api.SkuApi.WineSku;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,20 +18,17 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.core.type.TypeReference;
-import tools.jackson.databind.json.JsonMapper;
 
-/// Reads what the merchant has entered about products, without loading entities.
+/// Reads the merchant's data of products, without loading entities.
 @Repository
 public class ProductRowRepository {
 
-    /// The columns of the product `p` that [#wine] and [#translations] read.
+    /// The columns of the product `p` for a [Wine] and its [Translations].
     static final String WINE = asJson(Wine.class) + " as wine, p.translations";
 
     private static final String SELECT =
@@ -42,9 +37,6 @@ public class ProductRowRepository {
             from product p
             """
                     .formatted(WINE, asJson(StockPolicy.class));
-
-    private static final TypeReference<Map<String, Map<String, String>>> BY_LANGUAGE =
-            new TypeReference<>() {};
 
     private final JdbcClient jdbc;
 
@@ -96,30 +88,10 @@ public class ProductRowRepository {
 
     private static SequencedMap<ProductId, NewProduct> read(JdbcClient.StatementSpec query) {
         SequencedMap<ProductId, NewProduct> products = new LinkedHashMap<>();
-        query.query(
-                (RowCallbackHandler)
-                        row ->
-                                products.put(
-                                        new ProductId(row.getObject("id", UUID.class)),
-                                        product(row)));
+        query.query(RecordMapper.of(Row.class))
+                .list()
+                .forEach(row -> products.put(row.id, row.toProduct()));
         return products;
-    }
-
-    private static NewProduct product(ResultSet row) throws SQLException {
-        return new NewProduct(
-                wine(row),
-                translations(row),
-                JsonMapper.shared().readValue(row.getString("policy"), StockPolicy.class),
-                new NewProduct.Availability(0, row.getBoolean("for_sale")));
-    }
-
-    static Wine wine(ResultSet row) throws SQLException {
-        return JsonMapper.shared().readValue(row.getString("wine"), Wine.class);
-    }
-
-    static Translations translations(ResultSet row) throws SQLException {
-        return new Translations(
-                JsonMapper.shared().readValue(row.getString("translations"), BY_LANGUAGE));
     }
 
     /// Returns an SQL expression for the JSON of a record whose fields are columns of `p`.
@@ -133,5 +105,21 @@ public class ProductRowRepository {
     private static String column(RecordComponent field) {
         var column = "p." + JdbcUtils.convertPropertyNameToUnderscoreName(field.getName());
         return field.getType() == BigDecimal.class ? "trim_scale(" + column + ")" : column;
+    }
+
+    private record Row(
+            ProductId id,
+            Wine wine,
+            Map<String, Map<String, String>> translations,
+            StockPolicy policy,
+            boolean forSale) {
+
+        NewProduct toProduct() {
+            return new NewProduct(
+                    wine,
+                    new Translations(translations),
+                    policy,
+                    new NewProduct.Availability(0, forSale));
+        }
     }
 }

@@ -3,14 +3,14 @@ package com.winemall.product.catalogue;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.ProductId;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.Collection;
 import java.util.List;
-import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Checks whether customers rely on what a product is: a sale offers it, or an order has it or
-/// waits for it. Orders that were sent count too, because their bottles can be restocked.
+/// Checks whether a product is in use: a sale offers it, or an order has it or waits for it. Orders
+/// that were sent count too, because their bottles can be restocked.
 @Repository
 public class ProductUsageRepository {
 
@@ -52,10 +52,10 @@ public class ProductUsageRepository {
     /// Returns those of the products that any order has requested, even unsuccessfully.
     List<ProductId> everOrdered(Collection<ProductId> ids) {
         return jdbc.sql(
-                        "select id from unnest(:ids::uuid[]) as id where "
+                        "select id as value from unnest(:ids::uuid[]) as id where "
                                 + hasHold("id", "state not in ('HELD', 'BACKORDERED')"))
                 .param("ids", texts(ids, ProductId::value))
-                .query((row, _) -> new ProductId(row.getObject("id", UUID.class)))
+                .query(RecordMapper.of(ProductId.class))
                 .list();
     }
 

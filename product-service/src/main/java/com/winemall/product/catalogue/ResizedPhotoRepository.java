@@ -1,9 +1,8 @@
 package com.winemall.product.catalogue;
 
 import com.winemall.contracts.ProductId;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.pictures.Photo;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.sql.Types;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +14,9 @@ import org.springframework.stereotype.Repository;
 /// The smaller copies of photos. They are columns of the photo's row, so they are deleted with it.
 @Repository
 class ResizedPhotoRepository {
+
+    private static final RecordMapper<Original> ORIGINAL =
+            RecordMapper.of(Original.class).flatten(Photo.class);
 
     private final JdbcClient jdbc;
 
@@ -33,7 +35,7 @@ class ResizedPhotoRepository {
                         """
                                 .formatted(size.name()))
                 .params(id.value(), hash)
-                .query((row, _) -> photoOf(row))
+                .query(RecordMapper.of(Photo.class))
                 .optional();
     }
 
@@ -47,7 +49,7 @@ class ResizedPhotoRepository {
                         limit ?
                         """)
                 .param(max)
-                .query((row, _) -> new Original(row.getObject("id", UUID.class), photoOf(row)))
+                .query(ORIGINAL)
                 .list();
     }
 
@@ -63,10 +65,6 @@ class ResizedPhotoRepository {
             update = update.param(size.name(), copies.get(size), Types.BINARY);
         }
         update.param("id", original.id()).update();
-    }
-
-    private static Photo photoOf(ResultSet row) throws SQLException {
-        return new Photo(row.getString("type"), row.getBytes("content"));
     }
 
     record Original(UUID id, Photo photo) {}

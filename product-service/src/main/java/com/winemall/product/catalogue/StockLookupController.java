@@ -4,7 +4,6 @@ import com.winemall.contracts.ProductId;
 import com.winemall.starter.clients.api.StockLookupApi;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;
-import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.web.bind.annotation.RestController;
@@ -15,22 +14,20 @@ import org.springframework.web.bind.annotation.RestController;
 class StockLookupController implements StockLookupApi {
 
     private final ProductQueryRepository queries;
-    private final Clock clock;
 
-    StockLookupController(ProductQueryRepository queries, Clock clock) {
+    StockLookupController(ProductQueryRepository queries) {
         this.queries = queries;
-        this.clock = clock;
     }
 
     @RolesAllowed(AccessRules.SERVICE)
     @Override
     public UnclaimedUnits unclaimed(UUID id) {
-        return queries.unclaimed(new ProductId(id), clock.instant());
+        return queries.unclaimed(new ProductId(id));
     }
 
     @RolesAllowed(AccessRules.SERVICE)
     @Override
     public List<WineStock> levels() {
-        return queries.levels(clock.instant());
+        return queries.levels();
     }
 }

@@ -28,7 +28,7 @@ import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.type.SqlTypes;
 import org.jspecify.annotations.Nullable;
 
-/// What the merchant enters about a wine, and customers see. This is the only list of these fields:
+/// A wine's public fields, as the merchant enters them. This is the only list of these fields:
 /// requests, responses, their OpenAPI schemas, the columns of files and the SQL all follow from it.
 /// Only Jackson and Hibernate call the constructor.
 ///

@@ -6,7 +6,6 @@ import com.winemall.starter.clients.api.WineLookup;
 import com.winemall.starter.clients.api.WineLookupApi;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;
-import java.time.Clock;
 import java.util.UUID;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -17,19 +16,16 @@ import org.springframework.web.bind.annotation.RestController;
 class WineLookupController implements WineLookupApi {
 
     private final ProductQueryRepository queries;
-    private final Clock clock;
 
-    WineLookupController(ProductQueryRepository queries, Clock clock) {
+    WineLookupController(ProductQueryRepository queries) {
         this.queries = queries;
-        this.clock = clock;
     }
 
     @RolesAllowed(AccessRules.SERVICE)
     @Override
     public WineLookup one(UUID id) {
         var product =
-                queries.find(new ProductId(id), clock.instant())
-                        .orElseThrow(() -> ProductProblem.notFound(id));
+                queries.find(new ProductId(id)).orElseThrow(() -> ProductProblem.notFound(id));
         return new WineLookup(
                 product.id(),
                 product.titles(),

@@ -10,10 +10,10 @@ import com.winemall.product.pos.StockUpdateResult.StockLineResult;
 import com.winemall.product.pos.StockUpdateResult.WineStockChange;
 import com.winemall.product.pos.WineMatcher.Candidate;
 import com.winemall.product.pos.WineMatcher.Match;
-import com.winemall.product.stock.MovementAuthorRepository;
 import com.winemall.product.stock.PosSaleSources;
 import com.winemall.product.stock.RecordPosSaleHandler;
 import com.winemall.product.stock.StockMovement;
+import com.winemall.product.stock.StockRepository;
 import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
 import java.time.Clock;
 import java.time.Duration;
@@ -42,7 +42,7 @@ class UpdateStockHandler {
     /// A later positive difference is more likely a delivery than the correction of a sale.
     private static final Duration TIME_TO_VOID = Duration.ofDays(1);
 
-    private final MovementAuthorRepository authors;
+    private final StockRepository stocks;
     private final StockReportRepository reports;
     private final DepartureClient departures;
     private final RecordPosSaleHandler recordPosSaleHandler;
@@ -50,13 +50,13 @@ class UpdateStockHandler {
     private final Clock clock;
 
     UpdateStockHandler(
-            MovementAuthorRepository authors,
+            StockRepository stocks,
             StockReportRepository reports,
             DepartureClient departures,
             RecordPosSaleHandler recordPosSaleHandler,
             TransactionTemplate transaction,
             Clock clock) {
-        this.authors = authors;
+        this.stocks = stocks;
         this.reports = reports;
         this.departures = departures;
         this.recordPosSaleHandler = recordPosSaleHandler;
@@ -168,7 +168,7 @@ class UpdateStockHandler {
                     isCount
                             ? recordPosSaleHandler.writeOff(wine, -change, reference, COUNTED)
                             : recordPosSaleHandler.handle(wine, -change, reference);
-            authors.recordAuthor(
+            stocks.recordAuthor(
                     wine,
                     isCount ? StockMovement.Kind.CORRECTED : StockMovement.Kind.POS,
                     reference,
@@ -182,7 +182,7 @@ class UpdateStockHandler {
                 int found = foundUnitsExplainedBy(update.kind(), wine, newReports);
                 recordPosSaleHandler.restock(wine, change, found, reference);
             }
-            authors.recordAuthor(wine, StockMovement.Kind.CORRECTED, reference, update.by());
+            stocks.recordAuthor(wine, StockMovement.Kind.CORRECTED, reference, update.by());
         }
         return Optional.empty();
     }

@@ -1,18 +1,20 @@
 package com.winemall.product.prices;
 
-import static com.winemall.starter.database.jdbc.SqlArrays.ints;
-import static com.winemall.starter.database.jdbc.SqlArrays.longs;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.ProductRepository;
 import com.winemall.product.prices.PriceChangeLine.Outcome;
+import com.winemall.starter.database.jdbc.RecordMapper;
+import com.winemall.starter.database.jdbc.SqlTable;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.web.Caller;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,6 +40,12 @@ class PriceChangeRepository implements RetentionPolicyProvider {
     private static final Duration PREVIEW_RETENTION = Duration.ofDays(7);
     private static final Duration CHANGE_RETENTION = Duration.ofDays(365);
 
+    private static final SqlTable<Line> LINES =
+            SqlTable.of(
+                    "price_change_line",
+                    "change_id, product_id",
+                    RecordMapper.of(Line.class).flatten(PricedWine.class, PriceRule.Result.class));
+
     private final JdbcClient jdbc;
     private final ProductRepository products;
     private final Clock clock;
@@ -53,9 +61,9 @@ class PriceChangeRepository implements RetentionPolicyProvider {
     /// @return the ids that no wine has; nothing is stored if there are any
     @Transactional
     public List<UUID> preview(UUID id, Set<UUID> wineIds, PriceRule rule, Caller caller) {
-        var lines = plan(wineIds, rule);
-        if (lines.size() < wineIds.size()) {
-            var foundIds = lines.stream().map(PlannedLine::productId).collect(Collectors.toSet());
+        var wines = find(wineIds);
+        if (wines.size() < wineIds.size()) {
+            var foundIds = wines.stream().map(PricedWine::productId).collect(Collectors.toSet());
             return wineIds.stream().filter(it -> !foundIds.contains(it)).toList();
         }
         jdbc.sql(
@@ -68,43 +76,28 @@ class PriceChangeRepository implements RetentionPolicyProvider {
                 .param("now", utc(clock.instant()))
                 .param("name", caller.name())
                 .update();
-        jdbc.sql(
-                        """
-                        insert into price_change_line (change_id, product_id, title, bottle_ml, pack_size,
-                                                       old_price, new_price, outcome, position)
-                        select :id, wine, title, bottle_ml, pack_size, old_price, new_price, outcome, place
-                        from unnest(:wines::uuid[], :titles::jsonb[], :sizes::integer[], :packSizes::integer[],
-                                    :oldPrices::bigint[], :newPrices::bigint[], :outcomes::text[])
-                             with ordinality line (wine, title, bottle_ml, pack_size, old_price, new_price, outcome, place)
-                        """)
-                .param("id", id)
-                .param("wines", texts(lines, PlannedLine::productId))
-                .param("titles", texts(lines, PlannedLine::titleJson))
-                .param("sizes", ints(lines, PlannedLine::bottleMl))
-                .param("packSizes", ints(lines, PlannedLine::packSize))
-                .param("oldPrices", longs(lines, PlannedLine::oldPrice))
-                .param("newPrices", texts(lines, it -> it.result().newPrice()))
-                .param("outcomes", texts(lines, it -> it.result().outcome()))
-                .update();
+        List<Line> lines = new ArrayList<>();
+        for (var wine : wines) {
+            lines.add(
+                    new Line(
+                            id,
+                            lines.size() + 1,
+                            wine,
+                            rule.applyTo(wine.oldPrice, wine.packSize)));
+        }
+        LINES.insert(jdbc, lines);
         return List.of();
     }
 
-    private List<PlannedLine> plan(Set<UUID> wineIds, PriceRule rule) {
+    private List<PricedWine> find(Set<UUID> wineIds) {
         return jdbc.sql(
                         """
-                        select id, title, bottle_ml, pack_size, price from product
+                        select id as product_id, title, bottle_ml, pack_size, price as old_price from product
                         where id = any(:ids::uuid[])
                         order by sort_name, id
                         """)
                 .param("ids", texts(wineIds, it -> it))
-                .query((row, _) ->
-                        new PlannedLine(
-                                row.getObject("id", UUID.class),
-                                row.getString("title"),
-                                row.getInt("bottle_ml"),
-                                row.getInt("pack_size"),
-                                row.getLong("price"),
-                                rule.applyTo(row.getLong("price"), row.getInt("pack_size"))))
+                .query(RecordMapper.of(PricedWine.class))
                 .list();
     }
 
@@ -196,13 +189,10 @@ class PriceChangeRepository implements RetentionPolicyProvider {
                 .param("id", id)
                 .param("due", step.due.name())
                 .param("skipped", step.skipped.name())
-                .query((row, _) ->
-                        Map.entry(
-                                new ProductId(row.getObject("id", UUID.class)),
-                                row.getLong("price")))
+                .query(RecordMapper.of(Price.class))
                 .list()
                 .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+                .collect(Collectors.toMap(Price::id, Price::price));
     }
 
     @Override
@@ -239,11 +229,10 @@ class PriceChangeRepository implements RetentionPolicyProvider {
         }
     }
 
-    private record PlannedLine(
-            UUID productId,
-            String titleJson,
-            int bottleMl,
-            int packSize,
-            long oldPrice,
-            PriceRule.Result result) {}
+    private record PricedWine(
+            UUID productId, LocalizedText title, int bottleMl, int packSize, long oldPrice) {}
+
+    private record Line(UUID changeId, int position, PricedWine wine, PriceRule.Result result) {}
+
+    private record Price(ProductId id, long price) {}
 }

@@ -4,6 +4,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReplenishmentId;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /// A replenishment request to the supplier.
 ///
@@ -34,5 +35,11 @@ public record Replenishment(
         FULFILLED,
         /// The last attempt failed, or the supplier rejected the order.
         FAILED
+    }
+
+    LoggingEventBuilder identifyIn(LoggingEventBuilder entry) {
+        return entry.addKeyValue("replenishmentId", id)
+                .addKeyValue("productId", productId)
+                .addKeyValue("attempt", attempts + 1);
     }
 }

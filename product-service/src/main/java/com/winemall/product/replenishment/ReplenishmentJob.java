@@ -1,16 +1,8 @@
 package com.winemall.product.replenishment;
 
-import com.winemall.contracts.product.ProductEvent.ReplenishmentFailed;
-import com.winemall.contracts.product.RequestReplenishment;
-import com.winemall.contracts.topic.Topics;
-import com.winemall.product.stock.ProductEvents;
 import com.winemall.product.stock.StockBatch;
-import com.winemall.product.stock.StockRepository;
 import com.winemall.product.stock.StockWatcher;
 import com.winemall.starter.jobs.LeasedJob;
-import com.winemall.starter.messaging.Outgoing;
-import com.winemall.starter.messaging.deadletter.DeadLetterWriter;
-import com.winemall.starter.messaging.outbox.Outbox;
 import jakarta.validation.constraints.Size;
 import java.time.Clock;
 import java.time.Duration;
@@ -23,17 +15,12 @@ import org.slf4j.spi.LoggingEventBuilder;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.validation.annotation.Validated;
 
 /// Opens a request for each product that runs low, unless one is already in progress. It then calls
 /// the supplier until the supplier accepts the order or the last retry has failed.
 @Component
 class ReplenishmentJob extends LeasedJob<Replenishment> implements StockWatcher {
-
-    /// The consumer named in the dead letter of a failed request. When the letter is redriven, this
-    /// consumer opens the request again.
-    static final String CONSUMER = "supplier";
 
     private static final Logger log = LoggerFactory.getLogger(ReplenishmentJob.class);
 
@@ -46,31 +33,22 @@ class ReplenishmentJob extends LeasedJob<Replenishment> implements StockWatcher 
     private static final Duration CIRCUIT_OPEN_DELAY = Duration.ofSeconds(3);
 
     private final ReplenishmentRepository replenishments;
-    private final StockRepository stocks;
     private final SupplierClient supplier;
-    private final Outbox outbox;
-    private final DeadLetterWriter deadLetters;
+    private final FailReplenishmentHandler failing;
     private final ReplenishmentSettings settings;
-    private final TransactionOperations transaction;
     private final Clock clock;
 
     ReplenishmentJob(
             ReplenishmentRepository replenishments,
-            StockRepository stocks,
             SupplierClient supplier,
-            Outbox outbox,
-            DeadLetterWriter deadLetters,
+            FailReplenishmentHandler failing,
             ReplenishmentSettings settings,
-            TransactionOperations transaction,
             Clock clock) {
         super("supplier", CONCURRENCY_MAX, LEASE, clock);
         this.replenishments = replenishments;
-        this.stocks = stocks;
         this.supplier = supplier;
-        this.outbox = outbox;
-        this.deadLetters = deadLetters;
+        this.failing = failing;
         this.settings = settings;
-        this.transaction = transaction;
         this.clock = clock;
     }
 
@@ -113,7 +91,7 @@ class ReplenishmentJob extends LeasedJob<Replenishment> implements StockWatcher 
                 replenishments.ordered(request.id(), clock.instant());
                 logged(Level.INFO, request).log("ordered from the supplier");
             }
-            case SupplierClient.Rejected(var reason) -> fail(request, reason);
+            case SupplierClient.Rejected(var reason) -> failing.handle(request, reason);
             case SupplierClient.Failed(var reason) -> retry(request, reason);
             case SupplierClient.CircuitOpen _ ->
                     replenishments.postpone(request.id(), clock.instant().plus(CIRCUIT_OPEN_DELAY));
@@ -122,7 +100,7 @@ class ReplenishmentJob extends LeasedJob<Replenishment> implements StockWatcher 
 
     private void retry(Replenishment request, String reason) {
         if (request.attempts() >= settings.retryDelays().size()) {
-            fail(request, reason);
+            failing.handle(request, reason);
             return;
         }
         var delay = settings.retryDelays().get(request.attempts());
@@ -134,58 +112,13 @@ class ReplenishmentJob extends LeasedJob<Replenishment> implements StockWatcher 
                 .log("supplier request failed");
     }
 
-    /// Marks the request as failed. The stock manager gets an email, and operators get a dead
-    /// letter with which they can open the request again.
-    private void fail(Replenishment request, String reason) {
-        transaction.executeWithoutResult(_ -> {
-            // The stock is locked before the request, in the same order as when a delivery is
-            // counted.
-            long version = stocks.nextVersion(request.productId());
-            var now = clock.instant();
-            replenishments
-                    .fail(request.id(), reason, now)
-                    .ifPresent(failure -> {
-                        outbox.add(
-                                ProductEvents.outgoing(
-                                        new ReplenishmentFailed(
-                                                request.productId(),
-                                                version,
-                                                request.id(),
-                                                failure.title(),
-                                                request.quantity(),
-                                                failure.attempts(),
-                                                reason,
-                                                failure.stockManagerEmail(),
-                                                now)));
-                        deadLetters.add(message(request), CONSUMER, reason, failure.attempts());
-                        logged(Level.ERROR, request)
-                                .addKeyValue("reason", reason)
-                                .log("replenishment request failed");
-                    });
-        });
-    }
-
-    private static Outgoing message(Replenishment request) {
-        return Outgoing.to(
-                Topics.PRODUCT_REPLENISHMENTS,
-                request.id() + "/request",
-                new RequestReplenishment(
-                        request.id(),
-                        request.productId(),
-                        request.quantity(),
-                        request.createdAt()));
-    }
-
     @Override
     protected Object idOf(Replenishment request) {
         return request.id();
     }
 
     private static LoggingEventBuilder logged(Level level, Replenishment request) {
-        return log.atLevel(level)
-                .addKeyValue("replenishmentId", request.id())
-                .addKeyValue("productId", request.productId())
-                .addKeyValue("attempt", request.attempts() + 1);
+        return request.identifyIn(log.atLevel(level));
     }
 
     /// @param retryDelays the wait before each retry. If the last retry fails, the request has

@@ -15,7 +15,7 @@ class ReplenishmentListener extends BatchListener<RequestReplenishment> {
     private final Clock clock;
 
     ReplenishmentListener(ReplenishmentRepository replenishments, Clock clock) {
-        super(Topics.PRODUCT_REPLENISHMENTS, ReplenishmentJob.CONSUMER);
+        super(Topics.PRODUCT_REPLENISHMENTS, FailReplenishmentHandler.CONSUMER);
         this.replenishments = replenishments;
         this.clock = clock;
     }

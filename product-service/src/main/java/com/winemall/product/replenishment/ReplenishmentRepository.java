@@ -157,11 +157,7 @@ class ReplenishmentRepository {
                 .param("id", id.value())
                 .param("error", error)
                 .param("now", utc(now))
-                .query((row, _) ->
-                        new Failure(
-                                TitleColumns.ofJson(row.getString("title")),
-                                row.getInt("attempts"),
-                                row.getString("stock_manager_email")))
+                .query(RecordMapper.of(Failure.class))
                 .optional();
     }
 
@@ -300,5 +296,10 @@ class ReplenishmentRepository {
     }
 
     /// @param title the product title
-    record Failure(LocalizedText title, int attempts, @Nullable String stockManagerEmail) {}
+    record Failure(LocalizedText title, int attempts, @Nullable String stockManagerEmail) {
+
+        Failure {
+            title = TitleColumns.withKorean(title);
+        }
+    }
 }

@@ -1,6 +1,5 @@
 package com.winemall.product.search;
 
-import com.winemall.contracts.LocalizedText;
 import com.winemall.product.catalogue.Translations;
 import com.winemall.product.search.Choices.Choice;
 import com.winemall.product.vocabulary.Term;
@@ -8,6 +7,7 @@ import com.winemall.product.vocabulary.TermCache;
 import com.winemall.product.vocabulary.TermKind;
 import com.winemall.product.vocabulary.TermList;
 import com.winemall.settings.Languages;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -17,10 +17,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Counts the wines of a search for each choice of one filter (ADR 32).
 @Repository
@@ -99,11 +97,7 @@ class FacetRepository {
         return jdbc
                 .sql(query.formatted(selection.sql(), PRODUCER_NAMES))
                 .params(selection.parameters())
-                .query((row, _) ->
-                        new Choice(
-                                JsonMapper.shared()
-                                        .readValue(row.getString("name"), LocalizedText.class),
-                                row.getInt("wines")))
+                .query(RecordMapper.of(Choice.class))
                 .list()
                 .stream()
                 .filter(choice -> choice.mainNames().anyMatch(nameFilter))
@@ -118,20 +112,17 @@ class FacetRepository {
                         "select %s as names, count(*) as wines %s group by 1"
                                 .formatted(kind.enteredSql(), selection.sql()))
                 .params(selection.parameters())
-                .query(
-                        (RowCallbackHandler)
-                                row ->
-                                        tallies.add(
-                                                List.of(
-                                                        (String[])
-                                                                row.getArray("names").getArray()),
-                                                row.getInt("wines")));
+                .query(RecordMapper.of(NameCount.class))
+                .list()
+                .forEach(it -> tallies.add(it.names, it.wines));
         return tallies.byKey.values().stream()
                 .filter(tally -> tally.names().anyMatch(nameFilter))
                 .map(Tally::choice)
                 .sorted(MOST_FIRST)
                 .toList();
     }
+
+    private record NameCount(List<String> names, int wines) {}
 
     private static final class Tallies {
 

@@ -18,6 +18,7 @@ import com.winemall.product.vocabulary.TermLists;
 import com.winemall.product.vocabulary.TermsChanged;
 import com.winemall.settings.Languages;
 import com.winemall.settings.Messages;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.PollingJob;
 import java.time.Duration;
 import java.util.Collection;
@@ -88,7 +89,7 @@ class SearchIndexJob implements PollingJob {
         var due =
                 jdbc.sql(
                                 """
-                                select id from product
+                                select id as value from product
                                 where searchable_at is distinct from updated_at
                                   and not exists (select from product_import where ended_at is null)
                                 order by id
@@ -96,7 +97,7 @@ class SearchIndexJob implements PollingJob {
                                 for no key update skip locked
                                 """)
                         .param("max", max)
-                        .query((row, _) -> new ProductId(row.getObject("id", UUID.class)))
+                        .query(RecordMapper.of(ProductId.class))
                         .list();
         if (!due.isEmpty()) {
             write(indexedAll(rows.lock(due)), Indexing.NOW);

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What was typed into the search field: conditions such as "under 30", "1.5L", "NV" and "95
-/// points", with the words of `messages/wine-search.properties`, and the remaining words.
+/// A parsed search query: conditions such as "under 30", "1.5L", "NV" and "95 points", with the
+/// words of `messages/wine-search.properties`, and the remaining words.
 ///
 /// @param words the folded words, for [SearchIndexRepository]
 record SearchQuery(List<String> words, List<Condition> conditions) {

@@ -7,6 +7,7 @@ import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +82,7 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
     /// @param taken the number of units that were sold at the POS; they are not in `quantity`
     /// @param restored how many of those were returned; they count as newly granted, so that
     ///   `taken` never falls
+    @RecordBuilder
     public record Units(
             ProductId productId,
             int quantity,
@@ -90,7 +92,8 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
             int writtenOffElsewhere,
             int taken,
             int restored,
-            Promise promised) {
+            Promise promised)
+            implements AllotmentUnitsBuilder.With {
 
         /// Returns all units that the sale has ever got. Commands and replies count these, because
         /// the number never falls: a late `AllotStock` thus cannot undo a reduction.
@@ -108,31 +111,17 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
         }
 
         Units plus(int more) {
-            return new Units(
-                    productId,
-                    quantity + more,
-                    price,
-                    returned,
-                    writtenOff,
-                    writtenOffElsewhere,
-                    taken,
-                    restored,
-                    promised);
+            return withQuantity(quantity + more);
         }
 
         /// Units that the sale no longer counts on go first, and do not make it smaller again.
         Units soldAtPos(int sold) {
             int spare = Math.min(sold, writtenOffElsewhere);
-            return new Units(
-                    productId,
-                    quantity - sold,
-                    price,
-                    returned,
-                    writtenOff + spare,
-                    writtenOffElsewhere - spare,
-                    taken + sold - spare,
-                    restored,
-                    promised);
+            return with().quantity(quantity - sold)
+                    .writtenOff(writtenOff + spare)
+                    .writtenOffElsewhere(writtenOffElsewhere - spare)
+                    .taken(taken + sold - spare)
+                    .build();
         }
 
         /// Returns the units that the point of sale has taken and not returned.
@@ -141,43 +130,18 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
         }
 
         Units restoring(int restoredUnits) {
-            return new Units(
-                    productId,
-                    quantity + restoredUnits,
-                    price,
-                    returned,
-                    writtenOff,
-                    writtenOffElsewhere,
-                    taken,
-                    restored + restoredUnits,
-                    promised);
-        }
-
-        Units promising(Promise next) {
-            return new Units(
-                    productId,
-                    quantity,
-                    price,
-                    returned,
-                    writtenOff,
-                    writtenOffElsewhere,
-                    taken,
-                    restored,
-                    next);
+            return with().quantity(quantity + restoredUnits)
+                    .restored(restored + restoredUnits)
+                    .build();
         }
 
         /// @param newlyBooked the number of written-off units that enter the ledger now
         Units without(int newlyReturned, int newlyWrittenOff, int newlyBooked) {
-            return new Units(
-                    productId,
-                    quantity - newlyReturned - newlyWrittenOff,
-                    price,
-                    returned + newlyReturned,
-                    writtenOff + newlyWrittenOff,
-                    writtenOffElsewhere + newlyBooked - newlyWrittenOff,
-                    taken,
-                    restored,
-                    promised);
+            return with().quantity(quantity - newlyReturned - newlyWrittenOff)
+                    .returned(returned + newlyReturned)
+                    .writtenOff(writtenOff + newlyWrittenOff)
+                    .writtenOffElsewhere(writtenOffElsewhere + newlyBooked - newlyWrittenOff)
+                    .build();
         }
     }
 

@@ -126,7 +126,7 @@ final class Allotments {
         if (allotment != null
                 && allotment.state() instanceof State.Open(var units, int remaining)
                 && promised.replaces(units.promised())) {
-            put(allotment.to(new State.Open(units.promising(promised), remaining)));
+            put(allotment.to(new State.Open(units.withPromised(promised), remaining)));
         }
     }
 

@@ -14,13 +14,12 @@ public class CorrectStockHandler {
 
     private static final Logger log = LoggerFactory.getLogger(CorrectStockHandler.class);
 
-    private final MovementAuthorRepository authors;
+    private final StockRepository stocks;
     private final StockChangeService changes;
     private final IdGenerator ids;
 
-    CorrectStockHandler(
-            MovementAuthorRepository authors, StockChangeService changes, IdGenerator ids) {
-        this.authors = authors;
+    CorrectStockHandler(StockRepository stocks, StockChangeService changes, IdGenerator ids) {
+        this.stocks = stocks;
         this.changes = changes;
         this.ids = ids;
     }
@@ -35,7 +34,7 @@ public class CorrectStockHandler {
                                 batch -> batch.correct(productId, quantity, reason, reference))
                         .orElse(false);
         if (isCorrected) {
-            authors.recordAuthor(productId, StockMovement.Kind.CORRECTED, reference, by);
+            stocks.recordAuthor(productId, StockMovement.Kind.CORRECTED, reference, by);
             log.atInfo()
                     .addKeyValue("productId", productId)
                     .addKeyValue("quantity", quantity)

@@ -4,6 +4,7 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 /// Units that are set aside for a sale and not in its allotment yet. They count as held.
 ///
@@ -14,6 +15,7 @@ import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 ///   sale
 /// @param behind a sequence in the product's backorder queue. Orders up to it came before the sale,
 ///   and get units first
+@RecordBuilder
 public record Earmark(
         SaleId saleId,
         ProductId productId,
@@ -21,21 +23,15 @@ public record Earmark(
         int version,
         int requested,
         int units,
-        long behind) {
+        long behind)
+        implements EarmarkBuilder.With {
 
     int missing() {
         return Math.max(0, requested - units);
     }
 
     Earmark plus(int more) {
-        return new Earmark(
-                saleId,
-                productId,
-                commandId,
-                version,
-                requested,
-                Math.addExact(units, more),
-                behind);
+        return withUnits(Math.addExact(units, more));
     }
 
     /// Returns the earmark after these units were sold at the POS. A sale that had all its units
@@ -44,25 +40,17 @@ public record Earmark(
         int remaining = units - sold;
         int stillRequested =
                 missing() > 0 ? requested : Math.min(requested, Math.max(1, remaining));
-        return new Earmark(
-                saleId, productId, commandId, version, stillRequested, remaining, behind);
+        return with().requested(stillRequested).units(remaining).build();
     }
 
     /// Returns the earmark that is left after these units went to the sale's allotment.
     Earmark allotted(int allottedUnits) {
-        return new Earmark(saleId, productId, commandId, version, 0, units - allottedUnits, behind);
+        return with().requested(0).units(units - allottedUnits).build();
     }
 
     /// Returns this sale's earmark with the wine, units and queue position of another.
     Earmark withUnitsOf(Earmark other) {
-        return new Earmark(
-                saleId,
-                other.productId,
-                commandId,
-                version,
-                other.requested,
-                other.units,
-                other.behind);
+        return other.with().saleId(saleId).commandId(commandId).version(version).build();
     }
 
     /// Returns the earmark of a sale that has not requested any units yet.

@@ -8,6 +8,7 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param title the title of the product when it was reserved; absent if there is no such product
 /// @param unitPrice the unit price at reservation time, in minor units
 /// @param isBackorder whether the order is or was backordered
+@RecordBuilder
 public record Hold(
         OrderId orderId,
         ProductId productId,
@@ -31,22 +33,20 @@ public record Hold(
         @Nullable LocalizedText title,
         long unitPrice,
         boolean isBackorder,
-        State state) {
+        State state)
+        implements HoldBuilder.With {
 
     Hold to(State next) {
-        return with(quantity, title, unitPrice, next);
-    }
-
-    /// Returns the hold with only these units, for an order that is partially cancelled before it
-    /// is paid.
-    Hold withQuantity(int units) {
-        return with(units, title, unitPrice, state);
+        return withState(next);
     }
 
     /// Returns the hold of a backorder that gets its units. It has the current price, not the price
     /// at the time when the order became a backorder.
     Hold served(Stock stock, Instant expiresAt) {
-        return with(quantity, stock.title(), stock.price(), new State.Held(expiresAt));
+        return with().title(stock.title())
+                .unitPrice(stock.price())
+                .state(new State.Held(expiresAt))
+                .build();
     }
 
     /// Returns the units that the order has paid for and not cancelled.
@@ -61,20 +61,6 @@ public record Hold(
             return sold.writtenOff();
         }
         return state instanceof State.Returned(int writtenOff) ? writtenOff : 0;
-    }
-
-    private Hold with(int units, @Nullable LocalizedText newTitle, long price, State next) {
-        return new Hold(
-                orderId,
-                productId,
-                commandId,
-                customerId,
-                saleId,
-                units,
-                newTitle,
-                price,
-                isBackorder,
-                next);
     }
 
     public sealed interface State {

@@ -25,7 +25,7 @@ public interface OpenOrderRepository {
     void replace(Progress progress);
 
     /// @param version the order version
-    /// @param sent whether the order was shipped or collected; false if the shipment was withdrawn
+    /// @param sent whether the order was shipped or collected; false if the shipment was undone
     /// @param sentAt the shipping time; null if the order was not sent, or the time is not known
     record Progress(OrderId orderId, long version, boolean sent, @Nullable Instant sentAt) {}
 }

@@ -2,7 +2,9 @@ package com.winemall.product.stock;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// The sources of the units sold at the point of sale (POS).
 ///
@@ -12,23 +14,25 @@ import java.util.List;
 /// @param paidOrders the units taken from paid orders, which remain short until staff resolve them
 /// @param unknown the number of units missing from the inventory records, which are recorded as
 ///   found
+@RecordBuilder
 public record PosSaleSources(
         int free,
         List<FromSale> sales,
         List<FromOrder> unpaidOrders,
         List<FromOrder> paidOrders,
-        int unknown) {
+        int unknown)
+        implements PosSaleSourcesBuilder.With {
 
     public static final PosSaleSources NOTHING =
             new PosSaleSources(0, List.of(), List.of(), List.of(), 0);
 
-    /// Names the offers in place of their items.
-    PosSaleSources withOffers(OfferItemRepository items) {
+    /// Replaces the ID of each offer item with that of its offer.
+    public PosSaleSources withOffers(UnaryOperator<SaleId> offerOf) {
         var offers =
                 sales.stream()
-                        .map(it -> new FromSale(items.offerOf(it.saleId), it.quantity, it.promised))
+                        .map(it -> new FromSale(offerOf.apply(it.saleId), it.quantity, it.promised))
                         .toList();
-        return new PosSaleSources(free, offers, unpaidOrders, paidOrders, unknown);
+        return withSales(offers);
     }
 
     /// The units taken from a release or allocation.

@@ -4,6 +4,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -30,6 +31,26 @@ public class ReceiveStockHandler {
     public Outcome handle(ProductId productId, int quantity, String reference) {
         return changes.change(productId, batch -> receive(batch, productId, quantity, reference))
                 .orElse(Outcome.UNKNOWN_PRODUCT);
+    }
+
+    /// Receives units that a member of staff or an API key has entered, and records who did.
+    ///
+    /// @param offer the offer that gets the units, if any
+    /// @return empty if the offer is not planned or open with this product
+    public Optional<Outcome> handleBy(
+            String author,
+            @Nullable SaleId offer,
+            ProductId productId,
+            int quantity,
+            String reference) {
+        var outcome =
+                offer == null
+                        ? Optional.of(handle(productId, quantity, reference))
+                        : handleFor(offer, productId, quantity, reference);
+        if (outcome.equals(Optional.of(Outcome.RECEIVED))) {
+            stocks.recordAuthor(productId, StockMovement.Kind.RECEIVED, reference, author);
+        }
+        return outcome;
     }
 
     /// Gives the received units to an offer, ahead of the backorders.

@@ -70,7 +70,8 @@ public class RecordPosSaleHandler {
     /// Returns what a sale would take now.
     public Optional<PosSaleSources> preview(ProductId productId, int units) {
         return lock(productId)
-                .map(batch -> batch.sellAtPos(productId, units, "preview").withOffers(items));
+                .map(batch ->
+                        batch.sellAtPos(productId, units, "preview").withOffers(items::offerOf));
     }
 
     private Optional<PosSaleSources> take(StockMovement loss) {
@@ -90,7 +91,7 @@ public class RecordPosSaleHandler {
                 .addKeyValue("unpaidOrders", sources.unpaidOrders().size())
                 .addKeyValue("paidOrders", sources.paidOrders().size())
                 .log("stock taken");
-        return sources.withOffers(items);
+        return sources.withOffers(items::offerOf);
     }
 
     /// Loading ends expired holds. That is stored first, so the returned batch may be thrown away.

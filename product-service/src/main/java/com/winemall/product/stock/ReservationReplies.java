@@ -74,7 +74,7 @@ final class ReservationReplies {
         return of(hold.commandId(), hold.orderId(), List.of(hold), Map.of());
     }
 
-    /// What has become of a backorder: it has got its units, or waited too long.
+    /// Returns a backorder's outcome: it has got its units, or waited too long.
     static StockReply ofBackorder(Hold hold, Stock stock) {
         return of(hold.commandId(), hold.orderId(), List.of(hold), Map.of(hold.productId(), stock));
     }

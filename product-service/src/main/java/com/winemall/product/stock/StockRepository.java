@@ -59,6 +59,10 @@ public interface StockRepository {
 
     boolean isInLedger(ProductId productId, StockMovement.Kind kind, String reference);
 
+    /// Records which member of staff or API key has entered a movement. Call it in the transaction
+    /// that has stored the movement.
+    void recordAuthor(ProductId productId, StockMovement.Kind kind, String reference, String name);
+
     /// Products with expired holds, with expired waits, with a short order that was sent, or with
     /// enough free units for the first backorder.
     List<ProductId> toSweep(Instant now, int max);

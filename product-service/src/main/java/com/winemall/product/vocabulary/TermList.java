@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// [TermCache] adds the merchant's own terms to them.
 public final class TermList {
 
-    /// What it means that a term is under another one.
+    /// The relation between a term and its parent.
     enum Nesting {
         /// It is a part or a kind of it, as Pauillac is of Bordeaux.
         PARTS,
@@ -27,8 +27,8 @@ public final class TermList {
         SYNONYMS
     }
 
-    /// What labels and price lists write after the name of a place: a rank, the kind of its
-    /// protection, or a remark in brackets.
+    /// The suffixes of place names on labels and price lists: a rank, the kind of protection, or a
+    /// remark in brackets.
     private static final Pattern QUALIFIED =
             Pattern.compile(
                     "(?i)(.*\\S) +(\\(.*|(?:(?:grand|premier|1er) cru|classico|superiore|riserva"

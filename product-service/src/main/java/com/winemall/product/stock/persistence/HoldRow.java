@@ -18,7 +18,8 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A hold as a row of `stock_hold`, with one column for each value that any state has.
+/// A hold as a row of `stock_hold`, with one column for each value that any state has. It is mapped
+/// by hand, so that the commands of an order read only the columns of the hold's state.
 record HoldRow(
         Hold hold,
         String state,

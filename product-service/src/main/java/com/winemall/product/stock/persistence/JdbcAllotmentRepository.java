@@ -1,9 +1,7 @@
 package com.winemall.product.stock.persistence;
 
-import static com.winemall.starter.database.jdbc.SqlArrays.ints;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
-import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+import static java.util.Objects.requireNonNull;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.ProductId;
@@ -12,13 +10,13 @@ import com.winemall.product.stock.Allotment;
 import com.winemall.product.stock.Allotment.Promise;
 import com.winemall.product.stock.Allotment.State;
 import com.winemall.product.stock.Allotment.Units;
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import com.winemall.starter.database.jdbc.RecordMapper;
+import com.winemall.starter.database.jdbc.SqlTable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -27,8 +25,26 @@ import org.springframework.stereotype.Repository;
 @Repository
 class JdbcAllotmentRepository {
 
-    private static final String COLUMNS =
-            "sale_id, command_id, state, product_id, quantity, price, remaining, available, returned, written_off, written_off_elsewhere, taken, restored, promised, promised_at";
+    private static final SqlTable<Row> TABLE =
+            SqlTable.of(
+                            "stock_allotment",
+                            "sale_id, command_id",
+                            RecordMapper.of(Row.class)
+                                    .flatten(Promise.class)
+                                    .rename("promised.units", "promised")
+                                    .rename("promised.at", "promised_at"))
+                    .derive("created_at", "timestamptz", Row::updatedAt);
+
+    private static final String STORE =
+            TABLE.insert()
+                    + """
+                     on conflict (sale_id, command_id) do update
+                    set state = excluded.state, quantity = excluded.quantity, remaining = excluded.remaining,
+                        returned = excluded.returned, written_off = excluded.written_off,
+                        written_off_elsewhere = excluded.written_off_elsewhere, taken = excluded.taken,
+                        restored = excluded.restored, promised = excluded.promised,
+                        promised_at = excluded.promised_at, updated_at = excluded.updated_at
+                    """;
 
     private final JdbcClient jdbc;
 
@@ -41,20 +57,17 @@ class JdbcAllotmentRepository {
         if (sales.isEmpty()) {
             return List.of();
         }
-        return jdbc.sql(
-                        "select "
-                                + COLUMNS
-                                + " from stock_allotment where sale_id = any(:sales::uuid[])")
+        return jdbc.sql(TABLE.select() + "where sale_id = any(:sales::uuid[])")
                 .param("sales", texts(sales, SaleId::value))
-                .query(JdbcAllotmentRepository::allotment)
+                .query((row, number) -> TABLE.mapRow(row, number).toAllotment())
                 .list();
     }
 
     Set<SaleId> openSales(ProductId productId) {
         return jdbc.sql(
-                        "select sale_id from stock_allotment where product_id = ? and state = 'OPEN'")
+                        "select sale_id as value from stock_allotment where product_id = ? and state = 'OPEN'")
                 .param(productId.value())
-                .query((row, _) -> new SaleId(row.getObject("sale_id", UUID.class)))
+                .query(RecordMapper.of(SaleId.class))
                 .set();
     }
 
@@ -62,88 +75,23 @@ class JdbcAllotmentRepository {
         if (allotments.isEmpty()) {
             return;
         }
-        List<AllotmentRow> rows = allotments.stream().map(AllotmentRow::of).toList();
-        jdbc.sql(
-                        """
-                        insert into stock_allotment (
-                            sale_id, command_id, state, product_id, quantity, price, remaining,
-                            available, returned, written_off, written_off_elsewhere, taken, restored,
-                            promised, promised_at, created_at, updated_at)
-                        select *, :now, :now
-                        from unnest(
-                            :sales::uuid[], :commands::text[], :states::text[],
-                            :products::uuid[], :quantities::integer[], :prices::bigint[],
-                            :remainingUnits::integer[], :availables::integer[],
-                            :returnedUnits::integer[], :writtenOffs::integer[], :elsewheres::integer[],
-                            :takens::integer[], :restoreds::integer[],
-                            :promiseds::integer[], :promiseTimes::timestamptz[])
-                        on conflict (sale_id, command_id) do update
-                        set state = excluded.state,
-                            quantity = excluded.quantity,
-                            remaining = excluded.remaining,
-                            returned = excluded.returned,
-                            written_off = excluded.written_off,
-                            written_off_elsewhere = excluded.written_off_elsewhere,
-                            taken = excluded.taken,
-                            restored = excluded.restored,
-                            promised = excluded.promised,
-                            promised_at = excluded.promised_at,
-                            updated_at = excluded.updated_at
-                        """)
-                .param("now", utc(now))
-                .param("sales", texts(rows, row -> row.allotment().saleId()))
-                .param("commands", texts(rows, row -> row.allotment().commandId()))
-                .param("states", texts(rows, AllotmentRow::state))
-                .param("products", texts(rows, AllotmentRow::productId))
-                .param("quantities", texts(rows, AllotmentRow::quantity))
-                .param("prices", texts(rows, AllotmentRow::price))
-                .param("remainingUnits", texts(rows, AllotmentRow::remaining))
-                .param("availables", texts(rows, AllotmentRow::available))
-                .param("returnedUnits", ints(rows, AllotmentRow::returned))
-                .param("writtenOffs", ints(rows, AllotmentRow::writtenOff))
-                .param("elsewheres", ints(rows, AllotmentRow::writtenOffElsewhere))
-                .param("takens", ints(rows, AllotmentRow::taken))
-                .param("restoreds", ints(rows, AllotmentRow::restored))
-                .param("promiseds", ints(rows, row -> row.promised().units()))
-                .param("promiseTimes", texts(rows, row -> row.promised().at()))
-                .update();
+        var rows = allotments.stream().map(it -> Row.of(it, now)).toList();
+        jdbc.sql(STORE).params(TABLE.parameters(rows)).update();
     }
 
-    private static Allotment allotment(ResultSet row, int number) throws SQLException {
-        return new Allotment(
-                new SaleId(row.getObject("sale_id", UUID.class)),
-                new CommandId(row.getString("command_id")),
-                state(row));
+    enum Kind {
+        OPEN,
+        RETURNED,
+        REJECTED,
+        FORGONE
     }
 
-    private static State state(ResultSet row) throws SQLException {
-        var state = row.getString("state");
-        return switch (state) {
-            case "OPEN" -> new State.Open(units(row), row.getInt("remaining"));
-            case "RETURNED" -> new State.Returned(units(row), row.getInt("remaining"));
-            case "REJECTED" -> new State.Rejected(row.getInt("quantity"), row.getInt("available"));
-            case "FORGONE" -> new State.Forgone();
-            default -> throw new IllegalStateException("unknown allotment state " + state);
-        };
-    }
-
-    private static Units units(ResultSet row) throws SQLException {
-        return new Units(
-                new ProductId(row.getObject("product_id", UUID.class)),
-                row.getInt("quantity"),
-                row.getLong("price"),
-                row.getInt("returned"),
-                row.getInt("written_off"),
-                row.getInt("written_off_elsewhere"),
-                row.getInt("taken"),
-                row.getInt("restored"),
-                new Promise(row.getInt("promised"), instant(row, "promised_at")));
-    }
-
-    /// One column for each value that any state has.
-    private record AllotmentRow(
-            Allotment allotment,
-            String state,
+    /// Has one column for each value that any state has.
+    @RecordBuilder
+    record Row(
+            SaleId saleId,
+            CommandId commandId,
+            Kind state,
             @Nullable ProductId productId,
             @Nullable Integer quantity,
             @Nullable Long price,
@@ -154,51 +102,48 @@ class JdbcAllotmentRepository {
             int writtenOffElsewhere,
             int taken,
             int restored,
-            Promise promised) {
+            Promise promised,
+            Instant updatedAt)
+            implements JdbcAllotmentRepositoryRowBuilder.With {
 
-        static AllotmentRow of(Allotment allotment) {
+        static Row of(Allotment allotment, Instant now) {
             return switch (allotment.state()) {
                 case State.Open(var units, var remaining) ->
-                        ofUnits(allotment, "OPEN", units, remaining);
+                        ofUnits(allotment, Kind.OPEN, units, remaining, now);
                 case State.Returned(var units, var remaining) ->
-                        ofUnits(allotment, "RETURNED", units, remaining);
+                        ofUnits(allotment, Kind.RETURNED, units, remaining, now);
                 case State.Rejected(var requested, var available) ->
-                        new AllotmentRow(
-                                allotment,
-                                "REJECTED",
-                                null,
-                                requested,
-                                null,
-                                null,
-                                available,
-                                0,
-                                0,
-                                0,
-                                0,
-                                0,
-                                Promise.NONE);
-                case State.Forgone _ ->
-                        new AllotmentRow(
-                                allotment,
-                                "FORGONE",
-                                null,
-                                null,
-                                null,
-                                null,
-                                null,
-                                0,
-                                0,
-                                0,
-                                0,
-                                0,
-                                Promise.NONE);
+                        withoutUnits(allotment, Kind.REJECTED, now)
+                                .withQuantity(requested)
+                                .withAvailable(available);
+                case State.Forgone _ -> withoutUnits(allotment, Kind.FORGONE, now);
             };
         }
 
-        private static AllotmentRow ofUnits(
-                Allotment allotment, String state, Units units, int remaining) {
-            return new AllotmentRow(
-                    allotment,
+        private static Row withoutUnits(Allotment it, Kind state, Instant now) {
+            return new Row(
+                    it.saleId(),
+                    it.commandId(),
+                    state,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    Promise.NONE,
+                    now);
+        }
+
+        private static Row ofUnits(
+                Allotment it, Kind state, Units units, int remaining, Instant now) {
+            return new Row(
+                    it.saleId(),
+                    it.commandId(),
                     state,
                     units.productId(),
                     units.quantity(),
@@ -210,7 +155,34 @@ class JdbcAllotmentRepository {
                     units.writtenOffElsewhere(),
                     units.taken(),
                     units.restored(),
-                    units.promised());
+                    units.promised(),
+                    now);
+        }
+
+        Allotment toAllotment() {
+            State stored =
+                    switch (state) {
+                        case OPEN -> new State.Open(units(), requireNonNull(remaining));
+                        case RETURNED -> new State.Returned(units(), requireNonNull(remaining));
+                        case REJECTED ->
+                                new State.Rejected(
+                                        requireNonNull(quantity), requireNonNull(available));
+                        case FORGONE -> new State.Forgone();
+                    };
+            return new Allotment(saleId, commandId, stored);
+        }
+
+        private Units units() {
+            return new Units(
+                    requireNonNull(productId),
+                    requireNonNull(quantity),
+                    requireNonNull(price),
+                    returned,
+                    writtenOff,
+                    writtenOffElsewhere,
+                    taken,
+                    restored,
+                    promised);
         }
     }
 }

@@ -3,7 +3,7 @@ package com.winemall.product.stock.persistence;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.product.stock.OfferItemRepository;
-import java.util.UUID;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -25,9 +25,9 @@ class JdbcOfferItemRepository implements OfferItemRepository {
 
     @Override
     public SaleId offerOf(SaleId item) {
-        return jdbc.sql("select offer_id from offer_item where sale_id = ?")
+        return jdbc.sql("select offer_id as value from offer_item where sale_id = ?")
                 .param(item.value())
-                .query((row, _) -> new SaleId(row.getObject("offer_id", UUID.class)))
+                .query(RecordMapper.of(SaleId.class))
                 .optional()
                 .orElse(item);
     }
@@ -36,7 +36,7 @@ class JdbcOfferItemRepository implements OfferItemRepository {
     public SaleId itemOf(SaleId offer, ProductId wine) {
         return jdbc.sql(
                         """
-                        select sale_id
+                        select sale_id as value
                         from offer_item
                         join (select sale_id from stock_earmark where product_id = :wine and requested > 0
                               union
@@ -48,7 +48,7 @@ class JdbcOfferItemRepository implements OfferItemRepository {
                         """)
                 .param("offer", offer.value())
                 .param("wine", wine.value())
-                .query((row, _) -> new SaleId(row.getObject("sale_id", UUID.class)))
+                .query(RecordMapper.of(SaleId.class))
                 .optional()
                 .orElse(offer);
     }

@@ -7,9 +7,9 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.stock.OpenOrderRepository;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.Collection;
 import java.util.List;
-import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -43,7 +43,7 @@ class JdbcOpenOrderRepository implements OpenOrderRepository {
     private List<OrderId> oldest(ProductId productId, String condition) {
         return jdbc.sql(
                         """
-                        select order_id
+                        select order_id as value
                         from stock_hold
                         where product_id = :product and (%s)
                         order by order_id
@@ -51,7 +51,7 @@ class JdbcOpenOrderRepository implements OpenOrderRepository {
                         """
                                 .formatted(condition))
                 .param("product", productId.value())
-                .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))
+                .query(RecordMapper.of(OrderId.class))
                 .list();
     }
 

@@ -11,13 +11,13 @@ import com.winemall.product.stock.Stock;
 import com.winemall.product.stock.StockBatch;
 import com.winemall.product.stock.StockMovement;
 import com.winemall.product.stock.StockRepository;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -134,7 +134,7 @@ class JdbcStockRepository implements StockRepository {
         jdbc.sql(STORE).paramSource(StockBatchStatement.parameters(batch)).query().singleValue();
         batch.changedStocks().stream().filter(Stock::isDeficitChanged).forEach(this::storeDeficit);
         allotments.store(batch.changedAllotments(), batch.now());
-        batch.changedEarmarks().forEach(earmarks::store);
+        earmarks.store(batch.changedEarmarks());
         batch.endedEarmarks().forEach(earmarks::delete);
     }
 
@@ -170,10 +170,19 @@ class JdbcStockRepository implements StockRepository {
     }
 
     @Override
+    public void recordAuthor(
+            ProductId productId, StockMovement.Kind kind, String reference, String name) {
+        jdbc.sql(
+                        "update stock_movement set recorded_by = ? where product_id = ? and kind = ? and reference = ?")
+                .params(name, productId.value(), kind.name(), reference)
+                .update();
+    }
+
+    @Override
     public List<ProductId> toSweep(Instant now, int max) {
         return jdbc.sql(
                         """
-                        select s.product_id
+                        select s.product_id as value
                         from stock s
                         where (s.held > 0
                                and exists (select 1
@@ -203,7 +212,7 @@ class JdbcStockRepository implements StockRepository {
                         """)
                 .param("now", utc(now))
                 .param("max", max)
-                .query((row, _) -> new ProductId(row.getObject("product_id", UUID.class)))
+                .query(RecordMapper.of(ProductId.class))
                 .list();
     }
 

@@ -4,10 +4,8 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.product.ProductProblem;
 import com.winemall.product.stock.CorrectStockHandler;
-import com.winemall.product.stock.MovementAuthorRepository;
 import com.winemall.product.stock.OpenOrderRepository;
 import com.winemall.product.stock.ReceiveStockHandler;
-import com.winemall.product.stock.StockMovement;
 import com.winemall.product.stock.web.StockQueryRepository.MovementView;
 import com.winemall.product.stock.web.StockQueryRepository.StockView;
 import com.winemall.starter.web.Caller;
@@ -48,7 +46,6 @@ import org.springframework.web.bind.annotation.RestController;
 class StockController {
 
     private final TransactionTemplate transaction;
-    private final MovementAuthorRepository authors;
     private final ReceiveStockHandler receiving;
     private final CorrectStockHandler correcting;
     private final OpenOrderRepository openOrders;
@@ -58,7 +55,6 @@ class StockController {
 
     StockController(
             TransactionTemplate transaction,
-            MovementAuthorRepository authors,
             ReceiveStockHandler receiving,
             CorrectStockHandler correcting,
             OpenOrderRepository openOrders,
@@ -66,7 +62,6 @@ class StockController {
             StockQueryRepository queries,
             Clock clock) {
         this.transaction = transaction;
-        this.authors = authors;
         this.receiving = receiving;
         this.correcting = correcting;
         this.openOrders = openOrders;
@@ -122,34 +117,23 @@ class StockController {
     }
 
     private StockView received(UUID id, StockReceipt receipt, Caller caller) {
-        return switch (receiveStock(new ProductId(id), receipt)) {
-            case RECEIVED -> {
-                authors.recordAuthor(
-                        new ProductId(id),
-                        StockMovement.Kind.RECEIVED,
-                        receipt.reference(),
-                        caller.name());
-                yield stock(id);
-            }
-            case DUPLICATE -> stock(id);
+        var offer = receipt.saleId() == null ? null : new SaleId(receipt.saleId());
+        var outcome =
+                receiving
+                        .handleBy(
+                                caller.name(),
+                                offer,
+                                new ProductId(id),
+                                receipt.quantity(),
+                                receipt.reference())
+                        .orElseThrow(() ->
+                                new ProblemException(
+                                        ProductProblem.SALE_NOT_PLANNED,
+                                        "No stock was received. Specify another sale, or none"));
+        return switch (outcome) {
+            case RECEIVED, DUPLICATE -> stock(id);
             case UNKNOWN_PRODUCT -> throw ProductProblem.notFound(id);
         };
-    }
-
-    private ReceiveStockHandler.Outcome receiveStock(ProductId product, StockReceipt receipt) {
-        if (receipt.saleId() == null) {
-            return receiving.handle(product, receipt.quantity(), receipt.reference());
-        }
-        return receiving
-                .handleFor(
-                        new SaleId(receipt.saleId()),
-                        product,
-                        receipt.quantity(),
-                        receipt.reference())
-                .orElseThrow(() ->
-                        new ProblemException(
-                                ProductProblem.SALE_NOT_PLANNED,
-                                "No stock was received. Specify another sale, or none"));
     }
 
     /// @param id the product ID

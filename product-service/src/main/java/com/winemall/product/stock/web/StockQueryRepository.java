@@ -2,9 +2,9 @@ package com.winemall.product.stock.web;
 
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
-import com.winemall.product.TitleColumns;
 import com.winemall.product.stock.StockMovement;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.PageOf;
@@ -12,7 +12,6 @@ import com.winemall.starter.web.Paging;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -125,20 +124,15 @@ class StockQueryRepository {
                         where s.missing > 0
                         order by s.product_id
                         """)
-                .query((row, _) ->
-                        new StockShortage(
-                                new ProductId(row.getObject("product_id", UUID.class)),
-                                TitleColumns.ofJson(row.getString("title")).en(),
-                                row.getInt("missing"),
-                                List.of()))
+                .query(RecordMapper.of(ShortWine.class))
                 .list()
                 .stream()
                 .map(it ->
-                        new StockShortage(it.productId(), it.name(), it.missing(), paidOrders(it)))
+                        new StockShortage(it.productId, it.title.en(), it.missing, paidOrders(it)))
                 .toList();
     }
 
-    private List<ShortOrder> paidOrders(StockShortage shortage) {
+    private List<ShortOrder> paidOrders(ShortWine shortage) {
         return jdbc.sql(
                         """
                         select order_id, units as quantity,
@@ -156,6 +150,8 @@ class StockQueryRepository {
                 .query(RecordMapper.of(ShortOrder.class))
                 .list();
     }
+
+    private record ShortWine(ProductId productId, LocalizedText title, int missing) {}
 
     /// A product with too little stock for its paid orders.
     ///
