@@ -128,19 +128,19 @@
                     <class>com.winemall.orchestrator.saga.SagaDefinition</class>
                     <class>com.winemall.orchestrator.saga.HoldAdjustments</class>
                     <class>com.winemall.orchestrator.saga.Transition</class>
-                    <class>com.winemall.product.stock.Allotment</class>
-                    <class>com.winemall.product.stock.Allotments</class>
-                    <class>com.winemall.product.stock.Earmark</class>
-                    <class>com.winemall.product.stock.Earmarks</class>
-                    <class>com.winemall.product.stock.Hold</class>
-                    <class>com.winemall.product.stock.Hold$*</class>
-                    <class>com.winemall.product.stock.OrderHolds</class>
-                    <class>com.winemall.product.stock.BackorderQueue</class>
-                    <class>com.winemall.product.stock.ReservationReplies</class>
-                    <class>com.winemall.product.stock.ReservationRules</class>
-                    <class>com.winemall.product.stock.ReturnRules</class>
-                    <class>com.winemall.product.stock.Stock</class>
-                    <class>com.winemall.product.stock.StockBatch</class>
+                    <class>com.winemall.product.stock.core.Allotment</class>
+                    <class>com.winemall.product.stock.core.Allotments</class>
+                    <class>com.winemall.product.stock.core.Earmark</class>
+                    <class>com.winemall.product.stock.core.Earmarks</class>
+                    <class>com.winemall.product.stock.core.Hold</class>
+                    <class>com.winemall.product.stock.core.Hold$*</class>
+                    <class>com.winemall.product.stock.core.OrderHolds</class>
+                    <class>com.winemall.product.stock.core.BackorderQueue</class>
+                    <class>com.winemall.product.stock.core.ReservationReplies</class>
+                    <class>com.winemall.product.stock.core.ReservationRules</class>
+                    <class>com.winemall.product.stock.core.ReturnRules</class>
+                    <class>com.winemall.product.stock.core.Stock</class>
+                    <class>com.winemall.product.stock.core.StockBatch</class>
                     <class>com.winemall.coupon.campaign.DiscountCodeUsage</class>
                     <class>com.winemall.coupon.redemption.RedemptionBatch</class>
                   </targetClasses>
@@ -163,7 +163,7 @@
                     <test>com.winemall.order.*.core.*Test</test>
                     <test>com.winemall.orchestrator.saga.DeciderTest</test>
                     <test>com.winemall.orchestrator.saga.HoldAdjustmentsTest</test>
-                    <test>com.winemall.product.stock.*Test</test>
+                    <test>com.winemall.product.stock.core.*Test</test>
                     <test>com.winemall.coupon.redemption.*Test</test>
                   </targetTests>
                   <!-- A mutant that survives its unit tests runs all of these seeds. -->

@@ -1,14 +1,14 @@
 package com.winemall.product;
 
-import static com.winemall.product.stock.StockCommands.HOLD;
-import static com.winemall.product.stock.StockCommands.allot;
-import static com.winemall.product.stock.StockCommands.commit;
-import static com.winemall.product.stock.StockCommands.earmark;
-import static com.winemall.product.stock.StockCommands.release;
-import static com.winemall.product.stock.StockCommands.reserve;
-import static com.winemall.product.stock.StockCommands.reserveOrBackorder;
-import static com.winemall.product.stock.StockCommands.returnAllotment;
-import static com.winemall.product.stock.StockCommands.returnStock;
+import static com.winemall.product.stock.core.StockCommands.HOLD;
+import static com.winemall.product.stock.core.StockCommands.allot;
+import static com.winemall.product.stock.core.StockCommands.commit;
+import static com.winemall.product.stock.core.StockCommands.earmark;
+import static com.winemall.product.stock.core.StockCommands.release;
+import static com.winemall.product.stock.core.StockCommands.reserve;
+import static com.winemall.product.stock.core.StockCommands.reserveOrBackorder;
+import static com.winemall.product.stock.core.StockCommands.returnAllotment;
+import static com.winemall.product.stock.core.StockCommands.returnStock;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

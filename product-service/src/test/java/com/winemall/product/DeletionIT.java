@@ -1,11 +1,11 @@
 package com.winemall.product;
 
-import static com.winemall.product.stock.StockCommands.allot;
-import static com.winemall.product.stock.StockCommands.commit;
-import static com.winemall.product.stock.StockCommands.earmark;
-import static com.winemall.product.stock.StockCommands.release;
-import static com.winemall.product.stock.StockCommands.reserve;
-import static com.winemall.product.stock.StockCommands.returnAllotment;
+import static com.winemall.product.stock.core.StockCommands.allot;
+import static com.winemall.product.stock.core.StockCommands.commit;
+import static com.winemall.product.stock.core.StockCommands.earmark;
+import static com.winemall.product.stock.core.StockCommands.release;
+import static com.winemall.product.stock.core.StockCommands.reserve;
+import static com.winemall.product.stock.core.StockCommands.returnAllotment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.DeleteProductHandler;
-import com.winemall.product.catalogue.PhotoDownloadRepository;
+import com.winemall.product.photos.PhotoDownloadRepository;
 import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;

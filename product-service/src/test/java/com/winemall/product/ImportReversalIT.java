@@ -11,7 +11,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.product.stock.StockCommandHandler;
-import com.winemall.product.stock.StockCommands;
+import com.winemall.product.stock.core.StockCommands;
 import com.winemall.test.LockWaits;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;

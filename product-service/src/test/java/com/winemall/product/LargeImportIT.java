@@ -10,7 +10,7 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.product.stock.StockCommandHandler;
-import com.winemall.product.stock.StockCommands;
+import com.winemall.product.stock.core.StockCommands;
 import com.winemall.test.TestTokens;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package com.winemall.product;
 
-import static com.winemall.product.stock.StockCommands.allot;
-import static com.winemall.product.stock.StockCommands.commit;
-import static com.winemall.product.stock.StockCommands.earmark;
-import static com.winemall.product.stock.StockCommands.reserve;
-import static com.winemall.product.stock.StockCommands.returnAllotment;
+import static com.winemall.product.stock.core.StockCommands.allot;
+import static com.winemall.product.stock.core.StockCommands.commit;
+import static com.winemall.product.stock.core.StockCommands.earmark;
+import static com.winemall.product.stock.core.StockCommands.reserve;
+import static com.winemall.product.stock.core.StockCommands.returnAllotment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
@@ -15,7 +15,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.ProductCommand;
 import com.winemall.product.stock.StockCommandHandler;
-import com.winemall.product.stock.StockCommands;
+import com.winemall.product.stock.core.StockCommands;
 import com.winemall.test.TestTokens;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package com.winemall.product;
 
-import static com.winemall.product.stock.StockCommands.allot;
-import static com.winemall.product.stock.StockCommands.reserve;
+import static com.winemall.product.stock.core.StockCommands.allot;
+import static com.winemall.product.stock.core.StockCommands.reserve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

@@ -25,7 +25,7 @@ import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.product.stock.OutageHoldKeeper;
-import com.winemall.product.stock.StockCommands;
+import com.winemall.product.stock.core.StockCommands;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;

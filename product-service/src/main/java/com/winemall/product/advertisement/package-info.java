@@ -1,5 +1,5 @@
 /// Suspends advertisements while a product is sold out.
-@ApplicationModule(allowedDependencies = {"stock"})
+@ApplicationModule(allowedDependencies = {"stock", "stock :: core"})
 @NullMarked
 package com.winemall.product.advertisement;
 

@@ -1,11 +1,13 @@
 package com.winemall.product.catalogue;
 
-import static com.winemall.product.catalogue.ProductFieldBinder.rejectIfAny;
-import static com.winemall.product.catalogue.ProductFieldBinder.rejectMistyped;
+import static com.winemall.product.wine.ProductFieldBinder.rejectIfAny;
+import static com.winemall.product.wine.ProductFieldBinder.rejectMistyped;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.ProductsStored.Indexing;
 import com.winemall.product.stock.ReviewStockHandler;
+import com.winemall.product.wine.NewProduct;
+import com.winemall.product.wine.ProductFieldBinder;
 import com.winemall.starter.IdGenerator;
 import java.time.Clock;
 import java.util.Map;

@@ -1,6 +1,10 @@
 package com.winemall.product.catalogue;
 
 import com.winemall.contracts.ProductId;
+import com.winemall.product.wine.NewProduct;
+import com.winemall.product.wine.StockPolicy;
+import com.winemall.product.wine.Translations;
+import com.winemall.product.wine.Wine;
 import com.winemall.starter.database.jpa.EntityWithAssignedId;
 import jakarta.persistence.Embedded;
 import jakarta.persistence.Entity;

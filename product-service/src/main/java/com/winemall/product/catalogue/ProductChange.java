@@ -1,5 +1,8 @@
 package com.winemall.product.catalogue;
 
+import com.winemall.product.wine.NewProduct;
+import com.winemall.product.wine.ProductField;
+import com.winemall.product.wine.ProductFieldBinder;
 import com.winemall.starter.web.InvalidField;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,6 +6,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.ProductId;
+import com.winemall.product.wine.NewProduct;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Instant;
 import java.util.List;

@@ -3,6 +3,10 @@ package com.winemall.product.catalogue;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.ProductId;
+import com.winemall.product.wine.NewProduct;
+import com.winemall.product.wine.StockPolicy;
+import com.winemall.product.wine.Translations;
+import com.winemall.product.wine.Wine;
 import com.winemall.starter.clients.api.BottleSizeLookupApi.BottleSize;
 import com.winemall.starter.clients.api.SkuApi.WineSku;
 import com.winemall.starter.database.jdbc.RecordMapper;

@@ -3,6 +3,9 @@ package com.winemall.product.catalogue;
 import static java.util.Objects.requireNonNull;
 
 import com.winemall.contracts.Language;
+import com.winemall.product.wine.ProductField;
+import com.winemall.product.wine.Translations;
+import com.winemall.product.wine.Wine;
 import io.swagger.v3.core.util.AnnotationsUtils;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.SpecVersion;

@@ -3,6 +3,7 @@ package com.winemall.product.catalogue;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductProblem;
 import com.winemall.product.catalogue.ProductsStored.Indexing;
+import com.winemall.product.wine.NewProduct;
 import com.winemall.starter.web.ProblemException;
 import jakarta.persistence.EntityManager;
 import java.time.Instant;

@@ -1,6 +1,7 @@
 package com.winemall.product.catalogue;
 
 import com.winemall.contracts.ProductId;
+import com.winemall.product.wine.NewProduct;
 import java.util.Map;
 
 /// Published within the transaction that adds or changes products, while they are locked.

@@ -1,5 +1,5 @@
-/// The wines that the merchant has entered, with their prices and photos. Begin with `Wine`.
-@ApplicationModule(allowedDependencies = {"stock", "vocabulary"})
+/// Stores and serves the wines, with their former prices. Begin with `ProductController`.
+@ApplicationModule(allowedDependencies = {"stock", "vocabulary", "wine"})
 @NullMarked
 package com.winemall.product.catalogue;
 

@@ -3,7 +3,7 @@ package com.winemall.product.discounts;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.WineSelection;
-import com.winemall.product.catalogue.WineType;
+import com.winemall.product.wine.WineType;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.StrictBody;
 import jakarta.validation.Valid;

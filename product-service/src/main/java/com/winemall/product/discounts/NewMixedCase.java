@@ -3,7 +3,7 @@ package com.winemall.product.discounts;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.winemall.contracts.PriceTerms.Part;
 import com.winemall.contracts.ProductId;
-import com.winemall.product.catalogue.Wine;
+import com.winemall.product.wine.Wine;
 import com.winemall.starter.web.StrictBody;
 import com.winemall.starter.web.TextForm;
 import io.swagger.v3.oas.annotations.media.Schema;

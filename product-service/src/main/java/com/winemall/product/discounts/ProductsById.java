@@ -1,9 +1,9 @@
 package com.winemall.product.discounts;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.catalogue.Product;
 import com.winemall.product.catalogue.ProductQueryRepository;
-import com.winemall.product.catalogue.WineStatus;
+import com.winemall.product.wine.Product;
+import com.winemall.product.wine.WineStatus;
 import com.winemall.starter.web.InvalidField;
 import java.time.Instant;
 import java.util.HashMap;

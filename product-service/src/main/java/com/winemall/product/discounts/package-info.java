@@ -1,6 +1,6 @@
 /// Automatic discounts and mixed cases, and the price terms that they give a quote or an order (ADR
 /// 112). Begin with `PriceTermsService`.
-@ApplicationModule(allowedDependencies = {"catalogue", "stock", "vocabulary"})
+@ApplicationModule(allowedDependencies = {"catalogue", "stock", "vocabulary", "wine"})
 @NullMarked
 package com.winemall.product.discounts;
 

@@ -3,14 +3,14 @@ package com.winemall.product.imports;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.catalogue.PhotoDownloadRepository;
-import com.winemall.product.catalogue.WineStatus;
 import com.winemall.product.imports.ImportJob.Status;
 import com.winemall.product.imports.plan.ImportStep;
 import com.winemall.product.imports.plan.PlannedRow;
 import com.winemall.product.imports.plan.PlannedRow.Outcome;
 import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.product.imports.sheet.RemarkedRow;
+import com.winemall.product.photos.PhotoDownloadRepository;
+import com.winemall.product.wine.WineStatus;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.PollingJob;

@@ -2,12 +2,12 @@ package com.winemall.product.imports;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductProblem;
-import com.winemall.product.catalogue.PhotoDownloadRepository;
 import com.winemall.product.imports.plan.ImportRules;
 import com.winemall.product.imports.plan.ImportStep;
 import com.winemall.product.imports.plan.IncompleteWine;
 import com.winemall.product.imports.sheet.ImportRemark;
 import com.winemall.product.imports.sheet.ProductSheet;
+import com.winemall.product.photos.PhotoDownloadRepository;
 import com.winemall.starter.web.ProblemException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

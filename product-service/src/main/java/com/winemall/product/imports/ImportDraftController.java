@@ -1,12 +1,12 @@
 package com.winemall.product.imports;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.catalogue.Wine;
-import com.winemall.product.catalogue.WineType;
 import com.winemall.product.imports.plan.ImportPreview;
 import com.winemall.product.imports.plan.IncompleteWine;
 import com.winemall.product.imports.sheet.ImportOptions;
 import com.winemall.product.imports.sheet.ImportRemark;
+import com.winemall.product.wine.Wine;
+import com.winemall.product.wine.WineType;
 import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;

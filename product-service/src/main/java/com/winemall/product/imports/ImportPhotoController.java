@@ -1,7 +1,7 @@
 package com.winemall.product.imports;
 
-import com.winemall.product.catalogue.ImportedPhotos;
-import com.winemall.product.catalogue.PhotoDownloadRepository;
+import com.winemall.product.photos.ImportedPhotos;
+import com.winemall.product.photos.PhotoDownloadRepository;
 import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;

@@ -2,11 +2,11 @@ package com.winemall.product.imports;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.DeleteProductHandler;
-import com.winemall.product.catalogue.NewProduct;
 import com.winemall.product.catalogue.ProductRowRepository;
 import com.winemall.product.imports.KeptWine.Reason;
 import com.winemall.product.imports.plan.ImportStep;
 import com.winemall.product.imports.sheet.ImportRemark;
+import com.winemall.product.wine.NewProduct;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,6 @@
 package com.winemall.product.imports;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.catalogue.NewProduct;
 import com.winemall.product.catalogue.ProductRowRepository;
 import com.winemall.product.catalogue.ProductWriter;
 import com.winemall.product.catalogue.ProductsStored.Indexing;
@@ -13,6 +12,7 @@ import com.winemall.product.imports.sheet.KnownWines;
 import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.product.imports.sheet.RemarkedRow;
 import com.winemall.product.stock.ReviewStockHandler;
+import com.winemall.product.wine.NewProduct;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package com.winemall.product.imports;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.catalogue.NewProduct;
 import com.winemall.product.imports.sheet.ProductSheet;
+import com.winemall.product.wine.NewProduct;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

@@ -5,10 +5,10 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.catalogue.NewProduct;
 import com.winemall.product.catalogue.ProductRowRepository;
 import com.winemall.product.catalogue.ProductUsageRepository;
 import com.winemall.product.imports.KeptWine.Reason;
+import com.winemall.product.wine.NewProduct;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.sql.ResultSet;
 import java.sql.SQLException;

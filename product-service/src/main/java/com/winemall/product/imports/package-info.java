@@ -2,7 +2,7 @@
 ///
 /// This package has the endpoints, and stores and undoes imports. The layers below it, from the
 /// top: `plan`, `columns`, `sheet`, `text`. Each uses only those below it.
-@ApplicationModule(allowedDependencies = {"catalogue", "stock", "vocabulary"})
+@ApplicationModule(allowedDependencies = {"catalogue", "photos", "stock", "vocabulary", "wine"})
 @NullMarked
 package com.winemall.product.imports;
 

@@ -6,7 +6,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.stock.StockMovement;
+import com.winemall.product.stock.core.StockMovement;
 import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Instant;

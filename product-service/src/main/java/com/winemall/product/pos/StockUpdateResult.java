@@ -1,7 +1,7 @@
 package com.winemall.product.pos;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.stock.PosSaleSources;
+import com.winemall.product.stock.core.PosSaleSources;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package com.winemall.product.pos;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.catalogue.Barcode;
+import com.winemall.product.wine.Barcode;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package com.winemall.product.prices;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.TitleColumns;
-import com.winemall.product.catalogue.WineStatus;
+import com.winemall.product.wine.WineStatus;
 import org.jspecify.annotations.Nullable;
 
 /// The effect of a bulk price change on one product.

@@ -3,8 +3,8 @@ package com.winemall.product.prices;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import com.winemall.product.catalogue.Wine;
 import com.winemall.product.prices.PriceChangeLine.Outcome;
+import com.winemall.product.wine.Wine;
 import com.winemall.starter.web.InvalidField;
 import jakarta.validation.constraints.DecimalMax;
 import jakarta.validation.constraints.DecimalMin;

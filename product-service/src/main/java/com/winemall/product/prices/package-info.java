@@ -1,6 +1,6 @@
 /// Raises or lowers the prices of many wines together, with a preview and an undo. Begin with
 /// `PriceChangeRepository`.
-@ApplicationModule(allowedDependencies = "catalogue")
+@ApplicationModule(allowedDependencies = {"catalogue", "wine"})
 @NullMarked
 package com.winemall.product.prices;
 

@@ -1,7 +1,7 @@
 package com.winemall.product.replenishment;
 
-import com.winemall.product.stock.StockBatch;
 import com.winemall.product.stock.StockWatcher;
+import com.winemall.product.stock.core.StockBatch;
 import com.winemall.starter.jobs.LeasedJob;
 import jakarta.validation.constraints.Size;
 import java.time.Clock;

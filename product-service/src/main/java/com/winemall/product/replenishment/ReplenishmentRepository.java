@@ -11,7 +11,7 @@ import com.winemall.product.TitleColumns;
 import com.winemall.product.replenishment.DeliveryController.DeliveryNotice;
 import com.winemall.product.replenishment.Replenishment.Status;
 import com.winemall.product.stock.ReceiveStockHandler.Outcome;
-import com.winemall.product.stock.ReorderNeed;
+import com.winemall.product.stock.core.ReorderNeed;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.PageOf;

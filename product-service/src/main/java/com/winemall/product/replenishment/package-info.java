@@ -1,5 +1,5 @@
 /// Orders products from the supplier when they run low, and counts its deliveries.
-@ApplicationModule(allowedDependencies = {"stock"})
+@ApplicationModule(allowedDependencies = {"stock", "stock :: core"})
 @NullMarked
 package com.winemall.product.replenishment;
 

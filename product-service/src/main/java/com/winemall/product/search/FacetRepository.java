@@ -1,11 +1,11 @@
 package com.winemall.product.search;
 
-import com.winemall.product.catalogue.Translations;
 import com.winemall.product.search.Choices.Choice;
 import com.winemall.product.vocabulary.Term;
 import com.winemall.product.vocabulary.TermCache;
 import com.winemall.product.vocabulary.TermKind;
 import com.winemall.product.vocabulary.TermList;
+import com.winemall.product.wine.Translations;
 import com.winemall.settings.Languages;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package com.winemall.product.search;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.winemall.product.catalogue.Product;
+import com.winemall.product.wine.Product;
 import com.winemall.starter.web.PageOf;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

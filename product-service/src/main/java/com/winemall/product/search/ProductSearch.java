@@ -1,7 +1,7 @@
 package com.winemall.product.search;
 
-import com.winemall.product.catalogue.WineStatus;
-import com.winemall.product.catalogue.WineType;
+import com.winemall.product.wine.WineStatus;
+import com.winemall.product.wine.WineType;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;

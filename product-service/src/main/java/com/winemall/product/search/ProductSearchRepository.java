@@ -1,8 +1,8 @@
 package com.winemall.product.search;
 
-import com.winemall.product.catalogue.Product;
 import com.winemall.product.catalogue.ProductQueryRepository;
-import com.winemall.product.catalogue.Translations;
+import com.winemall.product.wine.Product;
+import com.winemall.product.wine.Translations;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import java.time.Instant;

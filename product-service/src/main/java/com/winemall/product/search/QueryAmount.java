@@ -1,6 +1,6 @@
 package com.winemall.product.search;
 
-import com.winemall.product.catalogue.Wine;
+import com.winemall.product.wine.Wine;
 import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -4,8 +4,6 @@ import static com.winemall.starter.database.jdbc.SqlArrays.ints;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.catalogue.Bottling;
-import com.winemall.product.catalogue.NewProduct;
 import com.winemall.product.catalogue.ProductRowRepository;
 import com.winemall.product.catalogue.ProductsStored;
 import com.winemall.product.catalogue.ProductsStored.Indexing;
@@ -16,6 +14,8 @@ import com.winemall.product.vocabulary.TermKind;
 import com.winemall.product.vocabulary.TermList;
 import com.winemall.product.vocabulary.TermLists;
 import com.winemall.product.vocabulary.TermsChanged;
+import com.winemall.product.wine.Bottling;
+import com.winemall.product.wine.NewProduct;
 import com.winemall.settings.Languages;
 import com.winemall.settings.Messages;
 import com.winemall.starter.database.jdbc.RecordMapper;

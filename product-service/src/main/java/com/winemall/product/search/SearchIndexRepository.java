@@ -2,7 +2,7 @@ package com.winemall.product.search;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
-import com.winemall.product.catalogue.Barcode;
+import com.winemall.product.wine.Barcode;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

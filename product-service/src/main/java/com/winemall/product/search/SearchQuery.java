@@ -1,8 +1,8 @@
 package com.winemall.product.search;
 
-import com.winemall.product.catalogue.Wine;
 import com.winemall.product.vocabulary.SearchText;
 import com.winemall.product.vocabulary.TermFiles;
+import com.winemall.product.wine.Wine;
 import com.winemall.settings.Languages;
 import com.winemall.settings.Messages;
 import java.math.BigDecimal;

@@ -1,5 +1,5 @@
 /// Finds wines by typed words and by filters (ADR 32).
-@ApplicationModule(allowedDependencies = {"catalogue", "vocabulary"})
+@ApplicationModule(allowedDependencies = {"catalogue", "vocabulary", "wine"})
 @NullMarked
 package com.winemall.product.search;
 

@@ -1,5 +1,6 @@
 package com.winemall.product.stock;
 
+import com.winemall.product.stock.core.ReservationReplies;
 import com.winemall.starter.jobs.PollingJob;
 import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package com.winemall.product.stock;
 
 import com.winemall.contracts.ProductId;
+import com.winemall.product.stock.core.StockMovement;
 import com.winemall.starter.IdGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -2,6 +2,8 @@ package com.winemall.product.stock;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
+import com.winemall.product.stock.core.StockBatch;
+import com.winemall.product.stock.core.StockMovement;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

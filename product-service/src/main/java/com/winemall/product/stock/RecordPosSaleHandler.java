@@ -1,6 +1,9 @@
 package com.winemall.product.stock;
 
 import com.winemall.contracts.ProductId;
+import com.winemall.product.stock.core.PosSaleSources;
+import com.winemall.product.stock.core.StockBatch;
+import com.winemall.product.stock.core.StockMovement;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.Set;

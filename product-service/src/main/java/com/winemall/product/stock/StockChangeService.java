@@ -3,6 +3,7 @@ package com.winemall.product.stock;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.reply.OrderReply;
+import com.winemall.product.stock.core.StockBatch;
 import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Clock;
 import java.util.List;

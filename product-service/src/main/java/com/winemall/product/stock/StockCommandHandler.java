@@ -16,6 +16,7 @@ import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.StockCommand;
 import com.winemall.contracts.product.StockCommand.CommitStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
+import com.winemall.product.stock.core.StockBatch;
 import com.winemall.starter.messaging.Outgoing;
 import java.time.Clock;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductServiceTest;
 import com.winemall.product.stock.StockCommandHandler;
-import com.winemall.product.stock.StockCommands;
+import com.winemall.product.stock.core.StockCommands;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

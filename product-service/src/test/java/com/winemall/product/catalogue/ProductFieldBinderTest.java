@@ -3,6 +3,8 @@ package com.winemall.product.catalogue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import com.winemall.product.wine.NewProduct;
+import com.winemall.product.wine.ProductFieldBinder;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
 import jakarta.validation.Validation;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductServiceTest;
-import com.winemall.product.catalogue.ProductFieldBinder;
 import com.winemall.product.catalogue.ProductWriter;
 import com.winemall.product.catalogue.ProductsStored;
+import com.winemall.product.wine.ProductFieldBinder;
 import com.winemall.starter.web.Paging;
 import com.winemall.test.TestClock;
 import jakarta.validation.Validator;

@@ -3,8 +3,8 @@ package com.winemall.product.vocabulary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.LocalizedText;
-import com.winemall.product.catalogue.Localized;
-import com.winemall.product.catalogue.Wine;
+import com.winemall.product.wine.Localized;
+import com.winemall.product.wine.Wine;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import com.winemall.order.orders.core.order.GracePeriod;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
-import com.winemall.product.stock.Hold.State;
+import com.winemall.product.stock.core.Hold.State;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

@@ -40,7 +40,7 @@ import com.winemall.order.orders.core.rules.FulfilmentRules;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OfflinePaymentRules;
 import com.winemall.order.orders.core.rules.OrderSettings;
-import com.winemall.product.stock.Hold.State;
+import com.winemall.product.stock.core.Hold.State;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.Tariff;
 import com.winemall.settings.TimesToPay;

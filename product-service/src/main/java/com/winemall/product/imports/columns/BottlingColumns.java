@@ -1,7 +1,5 @@
 package com.winemall.product.imports.columns;
 
-import com.winemall.product.catalogue.Bottling;
-import com.winemall.product.catalogue.Translations;
 import com.winemall.product.imports.columns.ColumnReading.ReadingOption;
 import com.winemall.product.imports.sheet.ImportMode;
 import com.winemall.product.imports.sheet.ImportRemark.Code;
@@ -10,6 +8,8 @@ import com.winemall.product.imports.text.PricePer;
 import com.winemall.product.imports.text.Shelf;
 import com.winemall.product.imports.text.SizeUnit;
 import com.winemall.product.imports.text.WrittenName;
+import com.winemall.product.wine.Bottling;
+import com.winemall.product.wine.Translations;
 import com.winemall.spreadsheets.DecimalMark;
 import com.winemall.spreadsheets.MappedFile;
 import java.math.BigDecimal;

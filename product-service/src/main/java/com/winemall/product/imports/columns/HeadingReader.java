@@ -2,7 +2,6 @@ package com.winemall.product.imports.columns;
 
 import static com.winemall.product.imports.sheet.SheetRow.KIND_FIELD;
 
-import com.winemall.product.catalogue.WineType;
 import com.winemall.product.imports.columns.ColumnReading.ReadingOption;
 import com.winemall.product.imports.sheet.ImportRemark.Code;
 import com.winemall.product.imports.sheet.SheetRow;
@@ -11,6 +10,7 @@ import com.winemall.product.imports.text.Places;
 import com.winemall.product.imports.text.Shelf;
 import com.winemall.product.imports.text.WordParser;
 import com.winemall.product.vocabulary.TermList;
+import com.winemall.product.wine.WineType;
 import com.winemall.spreadsheets.MappedFile;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package com.winemall.product.imports.columns;
 
-import com.winemall.product.catalogue.ProductField;
 import com.winemall.product.imports.columns.ColumnReading.ReadingOption;
 import com.winemall.product.imports.text.NumberParser;
+import com.winemall.product.wine.ProductField;
 import com.winemall.spreadsheets.DecimalMark;
 import com.winemall.spreadsheets.MappedFile;
 import com.winemall.spreadsheets.NumberReader;

@@ -1,6 +1,5 @@
 package com.winemall.product.imports.columns;
 
-import com.winemall.product.catalogue.Wine;
 import com.winemall.product.imports.columns.ColumnReading.ReadingOption;
 import com.winemall.product.imports.sheet.ImportMode;
 import com.winemall.product.imports.sheet.ImportOptions;
@@ -8,6 +7,7 @@ import com.winemall.product.imports.sheet.ImportRemark.Code;
 import com.winemall.product.imports.text.NumberParser;
 import com.winemall.product.imports.text.PricePer;
 import com.winemall.product.imports.text.WordLists;
+import com.winemall.product.wine.Wine;
 import com.winemall.settings.ShopCurrency;
 import com.winemall.spreadsheets.DecimalMark;
 import com.winemall.spreadsheets.MappedFile;

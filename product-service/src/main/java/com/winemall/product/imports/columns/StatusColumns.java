@@ -1,9 +1,9 @@
 package com.winemall.product.imports.columns;
 
-import com.winemall.product.catalogue.ProductField;
 import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.product.imports.text.NumberParser;
 import com.winemall.product.imports.text.WordLists;
+import com.winemall.product.wine.ProductField;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package com.winemall.product.imports.columns;
 
-import com.winemall.product.catalogue.Barcode;
-import com.winemall.product.catalogue.Translations;
 import com.winemall.product.imports.sheet.ImportRemark.Code;
 import com.winemall.product.imports.sheet.KnownWines;
 import com.winemall.product.imports.text.Places;
 import com.winemall.product.imports.text.WordParser;
+import com.winemall.product.wine.Barcode;
+import com.winemall.product.wine.Translations;
 import com.winemall.settings.Gtin;
 import com.winemall.spreadsheets.MappedFile;
 import java.util.HashMap;

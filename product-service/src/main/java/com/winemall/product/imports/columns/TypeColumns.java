@@ -1,8 +1,8 @@
 package com.winemall.product.imports.columns;
 
-import com.winemall.product.catalogue.WineType;
 import com.winemall.product.imports.columns.ColumnReading.ReadingOption;
 import com.winemall.product.imports.text.WordParser;
+import com.winemall.product.wine.WineType;
 import com.winemall.spreadsheets.MappedFile;
 import java.util.Comparator;
 import java.util.HashMap;

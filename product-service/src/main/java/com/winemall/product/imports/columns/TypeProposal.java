@@ -1,8 +1,8 @@
 package com.winemall.product.imports.columns;
 
-import com.winemall.product.catalogue.WineType;
 import com.winemall.product.imports.text.PhraseMatcher;
 import com.winemall.product.imports.text.WordLists;
+import com.winemall.product.wine.WineType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package com.winemall.product.imports.columns;
 
-import com.winemall.product.catalogue.WineType;
 import com.winemall.product.imports.text.PhraseMatcher;
 import com.winemall.product.imports.text.Places;
 import com.winemall.product.imports.text.WordLists;
+import com.winemall.product.wine.WineType;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package com.winemall.product.imports.columns;
 
-import com.winemall.product.catalogue.ProductField;
 import com.winemall.product.imports.sheet.ImportMode;
 import com.winemall.product.imports.sheet.ImportOptions;
 import com.winemall.product.imports.sheet.ImportRemark.Code;
@@ -8,6 +7,7 @@ import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.product.imports.sheet.SheetRow;
 import com.winemall.product.imports.text.NumberParser;
 import com.winemall.product.imports.text.WordParser;
+import com.winemall.product.wine.ProductField;
 import com.winemall.settings.ShopCurrency;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.MappedFile;

@@ -1,8 +1,8 @@
 package com.winemall.product.imports.columns;
 
-import com.winemall.product.catalogue.ProductField;
 import com.winemall.product.imports.sheet.SheetRow;
 import com.winemall.product.imports.text.WordLists;
+import com.winemall.product.wine.ProductField;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import java.util.List;

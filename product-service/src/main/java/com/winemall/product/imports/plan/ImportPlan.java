@@ -1,8 +1,6 @@
 package com.winemall.product.imports.plan;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.catalogue.Translations;
-import com.winemall.product.catalogue.WineStatus;
 import com.winemall.product.imports.columns.WineList;
 import com.winemall.product.imports.plan.ImportResult.ChangedCell;
 import com.winemall.product.imports.plan.PlannedRow.Outcome;
@@ -15,6 +13,8 @@ import com.winemall.product.imports.sheet.SheetRow;
 import com.winemall.product.imports.text.Places;
 import com.winemall.product.imports.text.ProducerNames;
 import com.winemall.product.imports.text.WordParser;
+import com.winemall.product.wine.Translations;
+import com.winemall.product.wine.WineStatus;
 import com.winemall.starter.IdGenerator;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,6 @@
 package com.winemall.product.imports.plan;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.catalogue.NewProduct;
 import com.winemall.product.catalogue.ProductUsageRepository;
 import com.winemall.product.imports.plan.ImportResult.ChangedCell;
 import com.winemall.product.imports.sheet.ImportRemark;
@@ -9,6 +8,7 @@ import com.winemall.product.imports.sheet.ImportRemark.Code;
 import com.winemall.product.imports.sheet.InvalidCell;
 import com.winemall.product.imports.sheet.KnownWines;
 import com.winemall.product.imports.sheet.ProductSheet;
+import com.winemall.product.wine.NewProduct;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

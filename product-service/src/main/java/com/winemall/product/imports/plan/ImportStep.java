@@ -1,8 +1,8 @@
 package com.winemall.product.imports.plan;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.catalogue.WineStatus;
 import com.winemall.product.imports.sheet.ProductSheet;
+import com.winemall.product.wine.WineStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package com.winemall.product.imports.plan;
 
-import com.winemall.product.catalogue.WineStatus;
 import com.winemall.product.imports.sheet.ImportRemark;
 import com.winemall.product.imports.sheet.ImportRemark.Code;
 import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.product.imports.text.NumberParser;
 import com.winemall.product.imports.text.Places;
 import com.winemall.product.imports.text.ProducerNames;
+import com.winemall.product.wine.WineStatus;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

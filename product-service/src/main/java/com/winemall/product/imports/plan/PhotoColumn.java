@@ -1,10 +1,10 @@
 package com.winemall.product.imports.plan;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.catalogue.PhotoAddresses;
 import com.winemall.product.imports.columns.WineListLayout;
 import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.product.imports.text.WordParser;
+import com.winemall.product.photos.PhotoAddresses;
 import com.winemall.spreadsheets.MappedFile;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,13 +1,13 @@
 package com.winemall.product.imports.plan;
 
-import com.winemall.product.catalogue.Translations;
-import com.winemall.product.catalogue.WineStatus;
-import com.winemall.product.catalogue.WineType;
 import com.winemall.product.imports.plan.ImportResult.ChangedCell;
 import com.winemall.product.imports.sheet.ImportRemark;
 import com.winemall.product.imports.sheet.KnownWines;
 import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.product.imports.sheet.RemarkedRow;
+import com.winemall.product.wine.Translations;
+import com.winemall.product.wine.WineStatus;
+import com.winemall.product.wine.WineType;
 import com.winemall.settings.ConsumerLaw;
 import java.util.Comparator;
 import java.util.List;

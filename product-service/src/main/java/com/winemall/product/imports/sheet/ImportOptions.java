@@ -1,8 +1,8 @@
 package com.winemall.product.imports.sheet;
 
-import com.winemall.product.catalogue.NewProduct;
-import com.winemall.product.catalogue.Wine;
-import com.winemall.product.catalogue.WineType;
+import com.winemall.product.wine.NewProduct;
+import com.winemall.product.wine.Wine;
+import com.winemall.product.wine.WineType;
 import jakarta.validation.constraints.DecimalMin;
 import jakarta.validation.constraints.Digits;
 import jakarta.validation.constraints.Max;

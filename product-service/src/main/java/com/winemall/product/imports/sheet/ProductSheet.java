@@ -1,10 +1,10 @@
 package com.winemall.product.imports.sheet;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.catalogue.NewProduct;
-import com.winemall.product.catalogue.ProductField;
-import com.winemall.product.catalogue.ProductFieldBinder;
 import com.winemall.product.catalogue.ProductRowRepository;
+import com.winemall.product.wine.NewProduct;
+import com.winemall.product.wine.ProductField;
+import com.winemall.product.wine.ProductFieldBinder;
 import com.winemall.spreadsheets.CsvWriter;
 import jakarta.validation.Validator;
 import java.io.IOException;

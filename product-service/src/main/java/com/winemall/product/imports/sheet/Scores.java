@@ -1,7 +1,7 @@
 package com.winemall.product.imports.sheet;
 
-import com.winemall.product.catalogue.Score;
 import com.winemall.product.imports.text.NumberParser;
+import com.winemall.product.wine.Score;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package com.winemall.product.imports.text;
 
-import com.winemall.product.catalogue.Wine;
+import com.winemall.product.wine.Wine;
 import java.math.RoundingMode;
 import java.util.Collections;
 import java.util.List;

@@ -3,8 +3,8 @@ package com.winemall.product.stock.persistence;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.SaleId;
-import com.winemall.product.stock.Earmark;
-import com.winemall.product.stock.Stock;
+import com.winemall.product.stock.core.Earmark;
+import com.winemall.product.stock.core.Stock;
 import com.winemall.starter.database.jdbc.SqlTable;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;

@@ -5,8 +5,8 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
-import com.winemall.product.stock.Hold;
-import com.winemall.product.stock.Stock;
+import com.winemall.product.stock.core.Hold;
+import com.winemall.product.stock.core.Stock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -6,10 +6,10 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
-import com.winemall.product.stock.Hold;
-import com.winemall.product.stock.Stock;
-import com.winemall.product.stock.StockBatch;
 import com.winemall.product.stock.StockRepository.Snapshot;
+import com.winemall.product.stock.core.Hold;
+import com.winemall.product.stock.core.Stock;
+import com.winemall.product.stock.core.StockBatch;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;

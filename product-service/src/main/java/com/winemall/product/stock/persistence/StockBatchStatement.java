@@ -5,9 +5,9 @@ import static com.winemall.starter.database.jdbc.SqlArrays.longs;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.product.stock.Stock;
-import com.winemall.product.stock.StockBatch;
-import com.winemall.product.stock.StockMovement;
+import com.winemall.product.stock.core.Stock;
+import com.winemall.product.stock.core.StockBatch;
+import com.winemall.product.stock.core.StockMovement;
 import java.util.List;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 

@@ -5,7 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
-import com.winemall.product.stock.StockMovement;
+import com.winemall.product.stock.core.StockMovement;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;

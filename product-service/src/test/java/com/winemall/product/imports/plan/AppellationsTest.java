@@ -4,9 +4,9 @@ import static com.winemall.product.imports.plan.PlannedLists.rows;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.product.catalogue.WineType;
 import com.winemall.product.imports.sheet.ImportMode;
 import com.winemall.product.imports.sheet.ImportOptions;
+import com.winemall.product.wine.WineType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

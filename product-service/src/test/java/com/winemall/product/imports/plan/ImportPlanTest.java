@@ -5,9 +5,9 @@ import static com.winemall.product.imports.plan.PlannedLists.verdict;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.product.catalogue.WineType;
 import com.winemall.product.imports.sheet.ImportMode;
 import com.winemall.product.imports.sheet.ImportOptions;
+import com.winemall.product.wine.WineType;
 import java.math.BigDecimal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,11 +5,11 @@ import static com.winemall.product.imports.plan.PlannedLists.verdict;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.product.catalogue.WineType;
 import com.winemall.product.imports.columns.WineListLayout;
 import com.winemall.product.imports.sheet.ImportMode;
 import com.winemall.product.imports.sheet.ImportOptions;
 import com.winemall.product.imports.sheet.ProductSheet;
+import com.winemall.product.wine.WineType;
 import com.winemall.spreadsheets.ImportField;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,0 +1,72 @@
+package com.winemall.product.wine;
+
+import com.winemall.contracts.Language;
+import com.winemall.settings.Languages;
+import java.lang.reflect.RecordComponent;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The texts of a [Wine] in other languages than English. Requests, responses and files name each
+/// one by its field and its language, such as `nameKo`.
+///
+/// @param byLanguage the texts by the code of their language, and then by their field
+public record Translations(Map<String, Map<String, String>> byLanguage) {
+
+    public static final List<Language> LANGUAGES =
+            Languages.all().stream().filter(it -> !it.equals(Language.ENGLISH)).toList();
+
+    static final List<String> FIELDS =
+            Stream.of(Wine.class.getRecordComponents())
+                    .filter(it -> it.isAnnotationPresent(Wine.Translated.class))
+                    .map(RecordComponent::getName)
+                    .toList();
+
+    /// Returns the name of a field, followed by the names of its translations.
+    public static List<String> namesOf(String field) {
+        return FIELDS.contains(field)
+                ? Languages.all().stream().map(it -> it.field(field)).toList()
+                : List.of(field);
+    }
+
+    /// @param texts the texts, keyed by names such as `nameKo`
+    static Translations ofFields(Map<String, String> texts) {
+        Map<String, Map<String, String>> byLanguage = new TreeMap<>();
+        for (var language : LANGUAGES) {
+            for (var field : FIELDS) {
+                var text = texts.get(language.field(field));
+                if (text != null) {
+                    byLanguage
+                            .computeIfAbsent(language.code(), _ -> new TreeMap<>())
+                            .put(field, text);
+                }
+            }
+        }
+        return new Translations(byLanguage);
+    }
+
+    /// Returns the translations of one field by the codes of their languages.
+    public Map<String, String> of(String field) {
+        Map<String, String> found = new TreeMap<>();
+        byLanguage.forEach((code, texts) -> {
+            var text = texts.get(field);
+            if (text != null) {
+                found.put(code, text);
+            }
+        });
+        return found;
+    }
+
+    /// Returns all texts by names such as `nameKo`, with null for those that were not entered.
+    Map<String, @Nullable String> fields() {
+        Map<String, @Nullable String> fields = new LinkedHashMap<>();
+        for (var language : LANGUAGES) {
+            var texts = byLanguage.getOrDefault(language.code(), Map.of());
+            FIELDS.forEach(field -> fields.put(language.field(field), texts.get(field)));
+        }
+        return fields;
+    }
+}
