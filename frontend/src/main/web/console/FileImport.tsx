@@ -18,8 +18,8 @@ export type ChosenFile = {
   name: string;
   body: Blob;
   headers: Record<string, string>;
-  /** The parameters `titleRow` and `columns`. */
-  query: { titleRow: number; columns: string };
+  /** The parameters `titleRow`, `columns` and `skipRows`. */
+  query: { titleRow: number; columns: string; skipRows: string };
 };
 
 type Props = {
@@ -54,6 +54,8 @@ type Props = {
   hasNextStep?: boolean;
   /** Further inputs of the import, which are shown above the button. */
   children?: ComponentChildren;
+  /** Further inputs that depend on which fields have a column. */
+  inputs?: (mapped: string[]) => ComponentChildren;
 };
 
 const HEADERS = { "Content-Type": "application/octet-stream" };
@@ -118,6 +120,14 @@ export function FileImport(props: Props) {
     });
     setChosen({ name, body, preview: { ...preview, fields: changed } });
   };
+  const skipGroup = (id: string, skip: boolean) => {
+    onChange?.();
+    const columns = preview.columns.map((column) => ({
+      ...column,
+      groups: column.groups.map((it) => (it.id === id ? { ...it, skip } : it)),
+    }));
+    setChosen({ name, body, preview: { ...preview, columns } });
+  };
   const submit = (event: SubmitEvent) => {
     const inputs = fieldsOf(event);
     void run(async () => {
@@ -132,8 +142,10 @@ export function FileImport(props: Props) {
         <p>{(preview.remembered ? words.remembered : words.guessed)({ rows: preview.rows })}</p>
         <TitleRow of={preview} onChoose={(row) => void chooseTitles(row)} />
         <Chooser key={preview.titleRow} of={preview} labels={fields} onChoose={chooseColumns} />
+        <RowGroups of={groupingColumns(preview)} onSkip={skipGroup} />
         {Questions && isMapped && <Questions of={file} />}
         {children}
+        {props.inputs?.(preview.fields.flatMap((it) => (it.column ? it.name : [])))}
         <div class="row">
           <button class={props.hasNextStep ? "button" : "button primary"} aria-disabled={isBusy}>
             {button}
@@ -166,6 +178,42 @@ function TitleRow({ of: preview, onChoose }: { of: Preview; onChoose: (row: stri
         ))}
       </select>
     </div>
+  );
+}
+
+/** Returns the unmapped columns that split the rows into a few groups. */
+const groupingColumns = ({ columns, fields }: Preview) =>
+  columns.filter((it) => it.groups.length > 0 && !fields.some(({ column }) => column === it.number));
+
+type RowGroupsProps = { of: Column[]; onSkip: (id: string, skip: boolean) => void };
+
+/** Any such column may be a status, so the merchant says whether all of its groups count. */
+function RowGroups({ of: columns, onSkip }: RowGroupsProps) {
+  const words = text.files.groups;
+  if (columns.length === 0) return null;
+  return (
+    <fieldset class="row-groups">
+      <legend>{words.title}</legend>
+      <p class="soft">{words.detail}</p>
+      {columns.map(({ number, title, groups }) => (
+        <fieldset key={number}>
+          <legend>{title || lettersOf(number)}</legend>
+          {groups.map(({ id, value, anyValue, rows, skip }) => (
+            <label class="check" key={id}>
+              <input
+                type="checkbox"
+                checked={skip}
+                onChange={({ currentTarget }) => onSkip(id, currentTarget.checked)}
+              />
+              <span>
+                {anyValue ? words.anyValue({ value }) : value || words.empty}{" "}
+                <span class="soft">({text.wineImport.rows({ rows })})</span>
+              </span>
+            </label>
+          ))}
+        </fieldset>
+      ))}
+    </fieldset>
   );
 }
 
@@ -233,9 +281,12 @@ export const lettersOf = (column: number): string =>
     ? ""
     : lettersOf(Math.floor((column - 1) / 26)) + String.fromCharCode(65 + ((column - 1) % 26));
 
-const queryOf = ({ titleRow, fields }: Preview) => ({
-  titleRow,
-  columns: fields.flatMap(({ name, column }) => (column ? `${name}:${column}` : [])).join(","),
+const queryOf = (preview: Preview) => ({
+  titleRow: preview.titleRow,
+  columns: preview.fields.flatMap(({ name, column }) => (column ? `${name}:${column}` : [])).join(","),
+  skipRows: groupingColumns(preview)
+    .flatMap(({ groups }) => groups.flatMap(({ id, skip }) => (skip ? id : [])))
+    .join(","),
 });
 
 /**

@@ -402,6 +402,19 @@ class StockUpdateIT {
     }
 
     @Test
+    void a_cancelled_receipt_takes_no_stock() {
+        var file = "SKU,Qty,Receipt,Status\n@,3,1,Closed\n@,6,2,Cancelled\n@,1,3,Training";
+
+        assertThat(rejection("kind=SALES", file)).contains("CANCELLED_ROWS", "skipRows=4:cancelled");
+        upload("kind=SALES&skipRows=4:cancelled,4:training", file);
+
+        assertOnHand(7);
+        var preview = okBody(post("/files/columns", MediaType.APPLICATION_OCTET_STREAM, bytes(file)));
+        assertThat(preview.at("/columns/3/groups").findValuesAsString("skip"))
+                .containsExactly("false", "true", "true");
+    }
+
+    @Test
     void files_may_overlap_if_their_rows_have_receipts() {
         var first = "SKU,Qty,Receipt,Time\n@,1,1,2025-03-01 10:00";
         upload("kind=SALES", first);
@@ -471,11 +484,20 @@ class StockUpdateIT {
 
     /// @param file has `@` in place of the wine's SKU
     private JsonNode upload(String query, String file) {
-        return okBody(
-                post(
-                        "/files?" + query,
-                        MediaType.APPLICATION_OCTET_STREAM,
-                        file.replace("@", sku).getBytes(StandardCharsets.UTF_8)));
+        return okBody(post("/files?" + query, MediaType.APPLICATION_OCTET_STREAM, bytes(file)));
+    }
+
+    private String rejection(String query, String file) {
+        return Objects.requireNonNull(
+                post("/files?" + query, MediaType.APPLICATION_OCTET_STREAM, bytes(file))
+                        .expectStatus()
+                        .isBadRequest()
+                        .returnResult(String.class)
+                        .getResponseBody());
+    }
+
+    private byte[] bytes(String file) {
+        return file.replace("@", sku).getBytes(StandardCharsets.UTF_8);
     }
 
     private RestTestClient.ResponseSpec post(String path, MediaType type, Object body) {

@@ -15,16 +15,47 @@ import org.springdoc.core.annotations.ParameterObject;
 /// @param titleRow the header row number, starting at 1; 0 if the file has none
 /// @param columns the mapping of fields to column numbers, starting at 1: `name:2,price:5`. Omitted
 ///   fields are not mapped
+/// @param skipRows the [RowGroup]s to leave out: `12:cancelled,3:test`. An earlier import's choice
+///   never applies by itself
 @ParameterObject
 public record ColumnChoice(
         @Parameter(description = "The header row number, starting at 1; 0 if there is none.")
                 @Nullable Integer titleRow,
         @Parameter(description = "Maps fields to column numbers, starting at 1: `name:2,price:5`.")
-                @Nullable String columns) {
+                @Nullable String columns,
+        @Parameter(
+                        description =
+                                "Skips the rows with a value in a column: `12:cancelled,3:test`."
+                                        + " Empty to confirm that all rows count.")
+                @Nullable String skipRows) {
 
-    public static final ColumnChoice NONE = new ColumnChoice(null, null);
+    public static final ColumnChoice NONE = new ColumnChoice(null, null, null);
 
     private static final Pattern PAIR = Pattern.compile("(\\w+):([1-9]\\d{0,2})");
+    private static final Pattern GROUP = Pattern.compile("(?s)([1-9]\\d{0,2}):(.*)");
+
+    /// Returns the 0-based column of each group to skip, by [RowGroup#id].
+    ///
+    /// @throws ProblemException `INVALID_REQUEST` if the text has another form
+    Map<String, Integer> skippedGroups() {
+        Map<String, Integer> groups = new LinkedHashMap<>();
+        for (var text : skipRows == null || skipRows.isEmpty() ? new String[0] : skipRows.split(",", -1)) {
+            var group = GROUP.matcher(text.strip());
+            if (!group.matches()) {
+                throw ProblemException.invalid(
+                        "skipRows",
+                        "must have the number of a column and a value, as in 12:cancelled,3:test");
+            }
+            int column = Integer.parseInt(group.group(1)) - 1;
+            var id = RowGroup.id(column, group.group(2).strip());
+            if (!id.equals(text.strip()) && id.equals(RowGroup.id(column, "*"))) {
+                throw ProblemException.invalid(
+                        "skipRows", "must not name a single date, amount or long text");
+            }
+            groups.put(id, column);
+        }
+        return groups;
+    }
 
     /// Returns the column of each field, from 0.
     ///

@@ -1,4 +1,5 @@
 package com.winemall.spreadsheets;
+import java.util.stream.Collectors;
 
 import java.sql.Timestamp;
 import java.time.Clock;
@@ -27,6 +28,10 @@ import org.springframework.stereotype.Component;
 @Component
 public class ColumnChoiceService {
 
+    /// The decisions about [RowGroup]s are saved beside the mapping, under the layout's name with
+    /// this suffix: `-12:cancelled` is skipped, and `+3:void` is not.
+    private static final String GROUPS = "#groups";
+
     private final JdbcClient jdbc;
     private final Clock clock;
 
@@ -40,22 +45,48 @@ public class ColumnChoiceService {
     /// @throws ProblemException `INVALID_REQUEST` if the choice does not fit the file
     public FilePreview preview(
             ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
-        return FilePreview.of(map(layout, rows, choice), ColumnMapping.top(rows));
+        var file = map(layout, rows, choice);
+        return FilePreview.of(file, ColumnMapping.top(rows), savedDecisions(file));
     }
 
     /// @throws ProblemException `INVALID_REQUEST` if the choice does not fit the file, a required
-    ///   field has no column, or letters of a chosen cell are lost
+    ///   field has no column, letters of a chosen cell are lost, or it is open whether cancelled rows
+    ///   count
     public MappedFile read(
             ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
         return map(layout, rows, choice).checked();
     }
 
     /// Saves the merchant's choice for later files with the same titles. It does nothing if the
-    /// columns were not chosen, or the file has no titles.
+    /// file has no titles.
     public void save(MappedFile file) {
-        if (file.origin() != MappedFile.Origin.CHOSEN || !file.sheet().hasTitles()) {
+        if (!file.sheet().hasTitles()) {
             return;
         }
+        if (file.origin() == MappedFile.Origin.CHOSEN) {
+            store(file.layout().name(), file, ColumnChoice.format(file.columns()));
+        }
+        if (file.hasChosenGroups()) {
+            var decisions =
+                    file.decisionsAfter(savedDecisions(file)).entrySet().stream()
+                            .map(it -> (it.getValue() ? "-" : "+") + it.getKey())
+                            .collect(Collectors.joining(","));
+            store(file.layout().name() + GROUPS, file, decisions);
+        }
+    }
+
+    private Map<String, Boolean> savedDecisions(MappedFile file) {
+        return jdbc.sql(
+                        "select unnest(string_to_array(columns, ',')) from column_choice where layout = :layout and titles_hash = :titles")
+                .param("layout", file.layout().name() + GROUPS)
+                .param("titles", TitledSheet.fingerprint(file.sheet().titles()))
+                .query((row, _) -> row.getString(1))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(it -> it.substring(1), it -> it.startsWith("-")));
+    }
+
+    private void store(String layout, MappedFile file, String choice) {
         jdbc.sql(
                         """
                         insert into column_choice (layout, titles_hash, columns, chosen_at)
@@ -63,9 +94,9 @@ public class ColumnChoiceService {
                         on conflict (layout, titles_hash)
                         do update set columns = excluded.columns, chosen_at = excluded.chosen_at
                         """)
-                .param("layout", file.layout().name())
+                .param("layout", layout)
                 .param("titles", TitledSheet.fingerprint(file.sheet().titles()))
-                .param("columns", ColumnChoice.format(file.columns()))
+                .param("columns", choice)
                 .param("now", Timestamp.from(clock.instant()))
                 .update();
     }

@@ -38,17 +38,17 @@ public final class ColumnMapping {
                     layout,
                     sheet,
                     chosen(layout, sheet, choice.columns()),
-                    MappedFile.Origin.CHOSEN);
+                    MappedFile.Origin.CHOSEN, choice);
         }
         var earlier = savedMappings.get(TitledSheet.fingerprint(titles));
         if (earlier == null) {
-            return new MappedFile(layout, sheet, guesser.columns(sheet), MappedFile.Origin.GUESSED);
+            return new MappedFile(layout, sheet, guesser.columns(sheet), MappedFile.Origin.GUESSED, choice);
         }
         var columns = ColumnChoice.parse(earlier);
         // The choice may be from another version of the import, or name a column without a title.
         columns.entrySet()
                 .removeIf(it -> !layout.has(it.getKey()) || it.getValue() >= sheet.width());
-        return new MappedFile(layout, sheet, columns, MappedFile.Origin.SAVED);
+        return new MappedFile(layout, sheet, columns, MappedFile.Origin.SAVED, choice);
     }
 
     static List<SpreadsheetReader.Row> top(List<SpreadsheetReader.Row> rows) {

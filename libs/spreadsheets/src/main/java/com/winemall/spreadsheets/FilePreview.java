@@ -1,4 +1,5 @@
 package com.winemall.spreadsheets;
+import java.util.Map;
 
 import java.util.List;
 import java.util.stream.IntStream;
@@ -23,7 +24,8 @@ public record FilePreview(
     private static final int EXAMPLES = 4;
     private static final int EXAMPLE_LENGTH_MAX = 60;
 
-    static FilePreview of(MappedFile file, List<SpreadsheetReader.Row> top) {
+    /// @param decisions whether the merchant has skipped a group before, by its ID
+    static FilePreview of(MappedFile file, List<SpreadsheetReader.Row> top, Map<String, Boolean> decisions) {
         var sheet = file.sheet();
         return new FilePreview(
                 sheet.titles().number(),
@@ -32,7 +34,7 @@ public record FilePreview(
                 file.layout().fields().stream()
                         .map(it -> field(it, file.columns().get(it.name())))
                         .toList(),
-                IntStream.range(0, sheet.width()).mapToObj(it -> column(sheet, it)).toList(),
+                IntStream.range(0, sheet.width()).mapToObj(it -> column(file, it, decisions)).toList(),
                 top.stream()
                         .map(it ->
                                 new FileRow(it.number(), shortened(String.join(" · ", it.cells()))))
@@ -43,14 +45,18 @@ public record FilePreview(
         return new FileField(field.name(), field.isRequired(), column == null ? null : column + 1);
     }
 
-    private static FileColumn column(TitledSheet sheet, int column) {
+    private static FileColumn column(MappedFile file, int column, Map<String, Boolean> decisions) {
+        var sheet = file.sheet();
+        var groups = RowGroup.in(sheet, column).stream()
+                .map(it -> new FileRowGroup(it.id(), shortened(it.example()), it.hasAnyValue(), it.rows(), file.proposesToSkip(it, decisions)))
+                .toList();
         var examples =
                 sheet.values(column)
                         .distinct()
                         .limit(EXAMPLES)
                         .map(FilePreview::shortened)
                         .toList();
-        return new FileColumn(column + 1, shortened(sheet.titles().cell(column)), examples);
+        return new FileColumn(column + 1, shortened(sheet.titles().cell(column)), examples, groups);
     }
 
     private static String shortened(String text) {
@@ -71,7 +77,20 @@ public record FilePreview(
     /// @param number the column number, starting at 1
     /// @param title the column header; empty if there is none
     /// @param examples the first distinct values
-    public record FileColumn(int number, String title, List<String> examples) {}
+    /// @param groups the groups into which the column splits the rows; empty unless there are 2 to
+    ///   8, or one may be cancelled
+    public record FileColumn(int number, String title, List<String> examples, List<FileRowGroup> groups) {}
+
+    /// The rows of an uploaded file that have the same value in a column.
+    ///
+    /// @param id the group's name in the parameter `skipRows`
+    /// @param value the value; empty for empty cells
+    /// @param anyValue whether the group has all dates, amounts and long texts, of which `value` is
+    ///   the first
+    /// @param rows the number of rows
+    /// @param skip whether skipping is proposed, because the last import did so or the rows may be
+    ///   cancelled
+    public record FileRowGroup(String id, String value, boolean anyValue, int rows, boolean skip) {}
 
     /// A row of an uploaded file.
     ///

@@ -8,16 +8,23 @@ import java.util.List;
 /// @param fields the fields, in display order
 /// @param rejectsLostLetters whether a file is rejected if a chosen cell has the replacement
 ///   character U+FFFD
-public record ImportLayout(String name, List<ImportField> fields, boolean rejectsLostLetters) {
+/// @param asksAboutCancelledRows whether a file with a group of rows that may be cancelled is
+///   rejected without `skipRows`
+public record ImportLayout(String name, List<ImportField> fields, boolean rejectsLostLetters, boolean asksAboutCancelledRows) {
 
     public static ImportLayout of(String name, ImportField... fields) {
-        return new ImportLayout(name, List.of(fields), true);
+        return new ImportLayout(name, List.of(fields), true, false);
     }
 
     /// For an import that leaves out single rows. It has to leave out, and name, each row that has
     /// [MappedFile.Row#fieldsWithLostLetters].
     public ImportLayout checkingLostLettersByRow() {
-        return new ImportLayout(name, fields, false);
+        return new ImportLayout(name, fields, false, asksAboutCancelledRows);
+    }
+
+    /// For a list of transactions that has no other check of their status.
+    public ImportLayout askingAboutCancelledRows() {
+        return new ImportLayout(name, fields, rejectsLostLetters, true);
     }
 
     boolean has(String field) {

@@ -1,4 +1,5 @@
 package com.winemall.spreadsheets;
+import java.util.stream.Collectors;
 
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
@@ -11,7 +12,8 @@ import java.util.stream.Stream;
 import org.apache.poi.ss.util.CellReference;
 
 /// A file with a column mapping. Its rows give the cells of those columns. Only [Row#all],
-/// [Row#under], [Row#cell] and [Row#cells] look into others.
+/// [Row#under], [Row#cell] and [Row#cells] look into others. The rows that the merchant skips are
+/// only in [#skippedRows].
 public final class MappedFile {
 
     /// The replacement character, which stands for a letter that could not be decoded.
@@ -21,28 +23,50 @@ public final class MappedFile {
     private final TitledSheet sheet;
     private final Map<String, Integer> columns;
     private final Origin origin;
+    private final boolean hasChosenGroups;
+    private final Map<String, Integer> skippedGroups;
+    private final List<Row> kept;
+    private final List<Row> skipped;
     private final Map<String, List<Integer>> titledColumns = new HashMap<>();
 
     /// @param columns the 0-based column index of each mapped field
     MappedFile(
-            ImportLayout layout, TitledSheet sheet, Map<String, Integer> columns, Origin origin) {
+            ImportLayout layout, TitledSheet sheet, Map<String, Integer> columns, Origin origin, ColumnChoice choice) {
         this.layout = layout;
         this.sheet = sheet;
         this.columns = columns;
         this.origin = origin;
+        this.hasChosenGroups = choice.skipRows() != null;
+        this.skippedGroups = choice.skippedGroups();
+        if (skippedGroups.values().stream().anyMatch(it -> it >= sheet.width())) {
+            throw ProblemException.invalid(
+                    "skipRows", "must not name a column after the file's last, which is " + sheet.width());
+        }
+        var rows = sheet.body().stream().map(Row::new).collect(Collectors.partitioningBy(this::isSkipped));
+        this.kept = List.copyOf(rows.getOrDefault(false, List.of()));
+        this.skipped = List.copyOf(rows.getOrDefault(true, List.of()));
+    }
+
+    private boolean isSkipped(Row row) {
+        return skippedGroups.values().stream()
+                .anyMatch(it -> skippedGroups.containsKey(RowGroup.id(it, row.cell(it))));
     }
 
     /// Returns the rows below the header row that have a text in any chosen column.
     public List<Row> rows() {
-        return sheet.body().stream()
+        return kept.stream()
                 .filter(row -> columns.values().stream().anyMatch(it -> !row.cell(it).isEmpty()))
-                .map(Row::new)
                 .toList();
     }
 
     /// Also returns the rows that have a text only in other columns, for an import that names them.
     public List<Row> allRows() {
-        return sheet.body().stream().map(Row::new).toList();
+        return kept;
+    }
+
+    /// Returns the rows of the groups in [ColumnChoice#skipRows].
+    public List<Row> skippedRows() {
+        return skipped;
     }
 
     /// Whether the field has a column.
@@ -104,8 +128,8 @@ public final class MappedFile {
                 .toList();
     }
 
-    /// @throws ProblemException `INVALID_REQUEST` if a required field has no column, or letters of
-    ///   a chosen cell are lost
+    /// @throws ProblemException `INVALID_REQUEST` if a required field has no column, letters of
+    ///   a chosen cell are lost, or it is open whether cancelled rows count
     MappedFile checked() {
         var missing =
                 layout.fields().stream()
@@ -127,7 +151,56 @@ public final class MappedFile {
                 }
             }
         }
+        if (layout.asksAboutCancelledRows() && !hasChosenGroups) {
+            rejectCancelledRows();
+        }
         return this;
+    }
+
+    /// They are not just skipped, because some programs cancel a row by adding a negative one.
+    private void rejectCancelledRows() {
+        var ids = groups().filter(RowGroup::mayBeCancelled).map(RowGroup::id).toList();
+        if (!ids.isEmpty()) {
+            var error = SpreadsheetError.CANCELLED_ROWS;
+            throw error.problem(
+                    "%s: skip them with skipRows=%s, or import all rows with an empty skipRows"
+                            .formatted(error.message(), String.join(",", ids)),
+                    Map.of());
+        }
+    }
+
+    /// Returns whether to propose skipping a group.
+    ///
+    /// @param earlier the merchant's decisions for files with the same titles, by group ID
+    boolean proposesToSkip(RowGroup group, Map<String, Boolean> earlier) {
+        return hasChosenGroups
+                ? skippedGroups.containsKey(group.id())
+                : earlier.getOrDefault(group.id(), isSkippedAtFirst(group));
+    }
+
+    /// Adds this file's decisions to the earlier ones. It keeps only those that change a proposal.
+    Map<String, Boolean> decisionsAfter(Map<String, Boolean> earlier) {
+        var decisions = new HashMap<>(earlier);
+        groups().forEach(group -> {
+            boolean isSkipped = proposesToSkip(group, earlier);
+            decisions.compute(group.id(), (_, _) -> isSkipped == isSkippedAtFirst(group) ? null : isSkipped);
+        });
+        return decisions;
+    }
+
+    private boolean isSkippedAtFirst(RowGroup group) {
+        return layout.asksAboutCancelledRows() && group.mayBeCancelled();
+    }
+
+    private Stream<RowGroup> groups() {
+        return IntStream.range(0, sheet.width())
+                .filter(it -> !columns.containsValue(it))
+                .boxed()
+                .flatMap(it -> RowGroup.in(sheet, it).stream());
+    }
+
+    boolean hasChosenGroups() {
+        return hasChosenGroups;
     }
 
     ImportLayout layout() {

@@ -9,7 +9,8 @@ enum SpreadsheetError implements FileError {
     TOO_LARGE(
             "is too large: split it, delete the columns that are not needed, or save an .xls file as .xlsx"),
     OPEN_QUOTE("has a cell whose quotation marks do not match"),
-    DAMAGED_TEXT("has letters that were lost when the file was saved: export it again as UTF-8");
+    DAMAGED_TEXT("has letters that were lost when the file was saved: export it again as UTF-8"),
+    CANCELLED_ROWS("has rows that may be cancelled");
 
     private final String message;
 

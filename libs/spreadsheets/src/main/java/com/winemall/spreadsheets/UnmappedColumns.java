@@ -75,6 +75,10 @@ public final class UnmappedColumns {
     /// @param textKey the text in the same form
     public record Cell(String title, String titleKey, String text, String textKey) {
 
+        static Cell of(String title, String text) {
+            return new Cell(title, key(title), text, key(text));
+        }
+
         /// Whether the cell says that its row is deleted, blocked or hidden: by its text, by a flag
         /// under a title such as `Deleted`, or by a negative under a title such as `Active`.
         public boolean marksInactive() {

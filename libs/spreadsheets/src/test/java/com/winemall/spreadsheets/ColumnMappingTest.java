@@ -62,7 +62,7 @@ class ColumnMappingTest {
 
         var chosen =
                 ColumnMapping.map(
-                        LIST, rows, new ColumnChoice(2, "email:1,bottles:4"), savedMappings);
+                        LIST, rows, new ColumnChoice(2, "email:1,bottles:4", null), savedMappings);
         var again = ColumnMapping.map(LIST, rows, ColumnChoice.NONE, savedMappings);
 
         assertThat(chosen.rows().getFirst().get("bottles")).isEqualTo("3");
@@ -83,14 +83,14 @@ class ColumnMappingTest {
             })
     void a_choice_that_does_not_fit_is_rejected(int titleRow, String columns) {
         assertThatThrownBy(
-                        () -> read("a,b\nkim@example.com,1", new ColumnChoice(titleRow, columns)))
+                        () -> read("a,b\nkim@example.com,1", new ColumnChoice(titleRow, columns, null)))
                 .isInstanceOf(ProblemException.class);
     }
 
     @Test
     void lost_letters_count_only_in_chosen_columns() {
         var text = "email,note\nkim@example.com,Ch\uFFFDteau";
-        var note = new ColumnChoice(1, "email:2");
+        var note = new ColumnChoice(1, "email:2", null);
 
         assertThat(read(text, ColumnChoice.NONE).rows()).hasSize(1);
         assertThatThrownBy(() -> read(text, note))

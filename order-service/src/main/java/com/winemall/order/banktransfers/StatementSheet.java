@@ -164,7 +164,8 @@ final class StatementSheet {
         this.values = new SheetValues(currency);
         this.dates = DateReader.ofCountry(country);
         this.usualCurrency = values.currencyInTitle(file.title(AMOUNT)).orElse(currency);
-        this.usualAccount = accountIn(sheet.subList(0, sheet.size() - file.allRows().size()));
+        int bodyRows = file.allRows().size() + file.skippedRows().size();
+        this.usualAccount = accountIn(sheet.subList(0, sheet.size() - bodyRows));
         var datedRows = file.rows().stream().filter(this::hasDate).toList();
         this.showsDebits =
                 file.has(DEBIT_AMOUNT)
@@ -210,6 +211,7 @@ final class StatementSheet {
     ///   or may be a credit and has an open question
     BankStatement read() {
         var statement = new BankStatement();
+        file.skippedRows().forEach(_ -> statement.skipOtherRow());
         var rows = file.rows();
         if (!rows.isEmpty() && questionsByRow.isEmpty()) {
             throw StatementError.UNREADABLE_DATE.problemInRow(rows.getFirst().number());

@@ -62,7 +62,7 @@ final class TrackingFile {
                                     """
                                     Delivered on, Date delivered, Actual delivery date, 배송완료일, 배송완료일시, 배달완료일,
                                     Zustelldatum, Zugestellt am, Livré le, Date de livraison effective\
-                                    """)));
+                                    """))).askingAboutCancelledRows();
 
     /// A valid tracking number. It does not match `6.81235E+11`, which is what Excel turns a long
     /// number into.

@@ -70,7 +70,7 @@ class StatementSheetTest {
     @Test
     void a_status_is_asked_about_although_the_mapping_leaves_its_column_out() {
         var file = "Date;Description;Amount;Status\n2027-01-05;Kim;69;new\n2027-01-05;Rent;-5;done";
-        var choice = new ColumnChoice(1, "date:1,remittance:2,amount:3");
+        var choice = new ColumnChoice(1, "date:1,remittance:2,amount:3", null);
 
         assertThat(sheet("DE", file, choice, Map.of()).questions())
                 .extracting(it -> it.value() + " " + it.required() + " " + it.answer())
@@ -365,7 +365,7 @@ class StatementSheetTest {
     void an_empty_amount_is_a_debit_only_beside_a_column_of_debits() {
         var file =
                 "Date;Description;Credit;Debit\n2027-01-05;Opening balance;;\n2027-01-05;Rent;;5";
-        var withoutDebits = new ColumnChoice(1, "date:1,remittance:2,amount:3");
+        var withoutDebits = new ColumnChoice(1, "date:1,remittance:2,amount:3", null);
 
         assertThat(sheet("DE", file, withoutDebits, Map.of()).read())
                 .returns(1, BankStatement::debits)

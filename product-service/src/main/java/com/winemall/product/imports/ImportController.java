@@ -344,7 +344,7 @@ class ImportController {
     /// A misspelt `priceFactor` or `forSale` would put wines on sale at the wrong price.
     private static void requireKnownParameters(HttpServletRequest request) {
         var options = Stream.of(ImportOptions.class.getRecordComponents()).map(it -> it.getName());
-        var others = Stream.of("titleRow", "columns", "answers", "asDrafts", "guided");
+        var others = Stream.of("titleRow", "columns", "skipRows", "answers", "asDrafts", "guided");
         KnownParameters.require(request, Stream.concat(others, options).toArray(String[]::new));
     }
 

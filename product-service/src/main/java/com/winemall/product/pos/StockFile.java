@@ -59,7 +59,7 @@ final class StockFile {
                             "거래번호",
                             "Ticket"),
                     ImportField.optional("time", "Sold at", "Timestamp", "판매일시", "거래일시"),
-                    ImportField.optional("date", "Datum", "판매일자", "거래일자", "날짜"));
+                    ImportField.optional("date", "Datum", "판매일자", "거래일자", "날짜")).askingAboutCancelledRows();
 
     static final int REFERENCE_MAX = 100;
 

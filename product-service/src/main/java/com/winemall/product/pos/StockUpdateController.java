@@ -124,7 +124,7 @@ class StockUpdateController {
             @RequestParam(defaultValue = "false") boolean preview,
             @RequestBody byte[] file) {
         KnownParameters.require(
-                request, "titleRow", "columns", "kind", "at", "reference", "preview");
+                request, "titleRow", "columns", "skipRows", "kind", "at", "reference", "preview");
         var meaning =
                 switch (kind) {
                     case SALES, DIFFERENCES -> UpdateKind.DIFFERENCES;

@@ -157,13 +157,21 @@ final class CustomerFile {
             }
             byAddress.merge(row.email().key(), row, CustomerRow::and);
         }
+        for (var cells : file.skippedRows()) {
+            if (EmailAddress.isValid(cells.get("email"))) {
+                var email = new EmailAddress(cells.get("email"));
+                var optedOutAt = optedOutAt(cells, answers(cells, file.has("consent")), dates);
+                byAddress.merge(
+                        email.key(), CustomerRow.skipped(cells.number(), email, optedOutAt), CustomerRow::and);
+            }
+        }
         return List.copyOf(byAddress.values());
     }
 
     /// The shop's country says nothing about a list, because many come from American tools.
     private DateReader datesOf(MappedFile file) {
         var cells =
-                file.rows().stream()
+                Stream.concat(file.rows().stream(), file.skippedRows().stream())
                         .flatMap(it -> Stream.of(it.get("consentAt"), it.get("unsubscribedAt")))
                         .filter(it -> !it.isEmpty());
         return DateReader.ofColumn(cells.toList(), LocalDate.ofInstant(now, zone));
@@ -213,7 +221,7 @@ final class CustomerFile {
                 agrees && !hasDate ? statement : null,
                 optedOutAt,
                 hasUnknownAnswer,
-                others.stream().anyMatch(it -> isInactive(it, cells)));
+                others.stream().anyMatch(it -> isInactive(it, cells)), false);
     }
 
     /// An opt-out under a title that we do not know counts as an unknown answer, which the preview

@@ -97,8 +97,8 @@ class CustomerImportController {
 
                     The response includes the first 100 rows of each remark:
 
-                    - A row is not imported with `NO_ADDRESS`, `FORMER_ADDRESS`, `NOT_CONFIRMED` or
-                      `SAME_MAILBOX`.
+                    - A row is not imported with `NO_ADDRESS`, `SKIPPED` (by `skipRows`), `INACTIVE`,
+                      `FORMER_ADDRESS`, `NOT_CONFIRMED` or `SAME_MAILBOX`.
                     - A row is partially imported with `UNUSABLE_NAME`, `CONSENT_WITHOUT_DATE`,
                       `UNREADABLE_DATE`, `UNKNOWN_ANSWER`, `AGREED_SINCE`, `DECIDED_SINCE`,
                       `GROUP_SKIPPED` or `NOTE_SKIPPED`.

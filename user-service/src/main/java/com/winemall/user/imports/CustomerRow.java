@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param optedOutAt when the customer opted out of marketing; null if the file does not show that
 /// @param hasUnknownAnswer whether a column about marketing has a value that is not understood
 /// @param isInactive whether the file marks the customer as deleted, blocked or inactive
+/// @param isSkipped whether the merchant skips the row, so that only its opt-out counts
 record CustomerRow(
         int number,
         EmailAddress email,
@@ -32,7 +33,13 @@ record CustomerRow(
         @Nullable ConsentStatement statement,
         @Nullable Instant optedOutAt,
         boolean hasUnknownAnswer,
-        boolean isInactive) {
+        boolean isInactive,
+        boolean isSkipped) {
+
+    static CustomerRow skipped(int number, EmailAddress email, @Nullable Instant optedOutAt) {
+        return new CustomerRow(
+                number, email, null, null, List.of(), "", null, null, optedOutAt, false, false, true);
+    }
 
     boolean optsOut() {
         return optedOutAt != null;
@@ -60,6 +67,6 @@ record CustomerRow(
                 mayAgree ? consenting.statement : null,
                 optOut,
                 isUnknown,
-                isInactive || later.isInactive);
+                isInactive || later.isInactive, isSkipped && later.isSkipped);
     }
 }

@@ -168,6 +168,9 @@ class ImportCustomersHandler {
         }
 
         private @Nullable Remark skipReason(CustomerRow row, @Nullable User existingUser) {
+            if (row.isSkipped()) {
+                return Remark.SKIPPED;
+            }
             if (row.isInactive()) {
                 return Remark.INACTIVE;
             }

@@ -5,6 +5,8 @@ package com.winemall.user.imports;
 enum Remark {
     /// The row has no valid email address.
     NO_ADDRESS(true),
+    /// The merchant skips the row's group.
+    SKIPPED(true),
     /// A column marks the customer as deleted, blocked or inactive.
     INACTIVE(true),
     /// The row is merged into the earlier one with the same address.

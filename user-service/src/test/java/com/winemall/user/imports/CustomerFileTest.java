@@ -240,7 +240,7 @@ class CustomerFileTest {
     void leaving_a_column_out_sets_a_no_aside_but_not_that_a_customer_has_unsubscribed() {
         var file = "Email,Newsletter\nmina@example.com,no\njun@example.com,unsubscribed";
 
-        assertThat(decisions(file, new ColumnChoice(1, "email:1")))
+        assertThat(decisions(file, new ColumnChoice(1, "email:1", null)))
                 .containsExactly("neither", "opts out");
     }
 

@@ -128,6 +128,20 @@ class CustomerImportIT {
     }
 
     @Test
+    void a_skipped_row_opens_no_account_but_its_opt_out_counts() {
+        var file = "Email,Newsletter,Member\n%s,no,left".formatted(email);
+
+        assertThat(api.importCustomers("skipRows=3:left", file).body())
+                .contains("\"SKIPPED\"", "\"added\":0");
+        assertThat(api.importCustomers("", "Email,Active\n%s,0".formatted(email)).body())
+                .contains("\"INACTIVE\"", "\"added\":0");
+        importConsent("", "yes");
+        api.importCustomers("skipRows=3:left", file);
+
+        assertThat(consents()).isFalse();
+    }
+
+    @Test
     void a_cross_in_a_later_file_ends_the_consent_of_a_circle() {
         importConsent("", "O");
         assertThat(consents()).isTrue();

@@ -1,4 +1,5 @@
 package com.winemall.order.sales.allocation;
+import java.util.stream.Collectors;
 
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.spreadsheets.ImportField;
@@ -101,9 +102,10 @@ final class ListFile {
                 wines.size() > 1
                         && table.fingerprint().isEmpty()
                         && wines.stream().noneMatch(table::has);
+        var skipped = table.skippedRows().stream().map(MappedFile.Row::number).collect(Collectors.toSet());
         var rows =
                 isInOrder
-                        ? pasted.stream().map(this::inOrder)
+                        ? pasted.stream().filter(it -> !skipped.contains(it.number())).map(this::inOrder)
                         : table.allRows().stream().map(it -> mapped(it, table));
         return Stream.concat(rows, file.stream().filter(ListFile::isTyped).map(this::parseTypedRow))
                 .sorted(Comparator.comparingInt(Row::number))

@@ -1,4 +1,5 @@
 package com.winemall.product.imports.columns;
+import java.util.stream.Collectors;
 
 import com.winemall.product.imports.sheet.ImportMode;
 import com.winemall.product.imports.sheet.ImportOptions;
@@ -116,9 +117,16 @@ public final class WineList {
                         && file.has("name")
                         && !file.has(HANDLE)
                         && !values(file, PRICE).isEmpty();
+        // Only a product's first row has its name and status, so the other variants go with it.
+        var skippedProducts =
+                file.skippedRows().stream()
+                        .filter(it -> !it.get(HANDLE).isEmpty() && !it.get("name").isEmpty())
+                        .map(it -> it.get(HANDLE))
+                        .collect(Collectors.toSet());
         for (var row : file.allRows()) {
             // A printed list repeats its titles on each page.
             if (row.cells().equals(file.titles())
+                    || (row.get("name").isEmpty() && skippedProducts.contains(row.get(HANDLE)))
                     || (mayHaveHeadings && headings.take(row, action))) {
                 continue;
             }

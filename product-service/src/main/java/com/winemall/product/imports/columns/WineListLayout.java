@@ -32,7 +32,7 @@ public final class WineListLayout {
         ProductField.ALL.forEach(field -> titles.putIfAbsent(field.name(), List.of()));
         titles.keySet().removeIf(hasField.negate());
         var fields = titles.entrySet().stream().map(it -> field(it.getKey(), it.getValue()));
-        return new ImportLayout("wines", fields.toList(), false);
+        return new ImportLayout("wines", fields.toList(), false, false);
     }
 
     private static ImportField field(String name, List<String> titles) {

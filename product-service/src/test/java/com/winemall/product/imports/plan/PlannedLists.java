@@ -110,7 +110,7 @@ public final class PlannedLists {
             String columns) {
         var sheet = WineListReader.sheet(file);
         var mapped =
-                ColumnMapping.read(WineListLayout.LAYOUT, sheet, new ColumnChoice(null, columns));
+                ColumnMapping.read(WineListLayout.LAYOUT, sheet, new ColumnChoice(null, columns, null));
         return new WineList(
                 mapped, options, mode, questionResolver, currency, BigDecimal.valueOf(20), 2026);
     }
