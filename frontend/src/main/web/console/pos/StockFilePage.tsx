@@ -13,7 +13,7 @@ import paths from "../paths.json";
 import { Section } from "../Section";
 import { useFirstRows } from "../stock/useFirstRows";
 import { text } from "../text";
-import { instantOf } from "../timeInput";
+import { instantOf, thisDay } from "../timeInput";
 import { affectsCustomers, PosSaleSources } from "./PosSaleSources";
 
 type Result = Api["StockUpdateResult"];
@@ -30,7 +30,7 @@ const TIMES = {
 /** Takes the sales, deliveries or count of a till's file, after a preview. */
 export function StockFilePage() {
   const [kind, setKind] = useState<(typeof KINDS)[number]>();
-  // Only a preview that has new rows can be confirmed.
+  // Only a preview that changes something can be confirmed.
   const [shown, setShown] = useState<{ result: Result; confirm?: () => Promise<void> }>();
   const { isBusy, problem, run } = useAction();
   const reset = () => {
@@ -40,9 +40,9 @@ export function StockFilePage() {
 
   const check = async (
     { query, body, headers }: ChosenFile,
-    { at, reference }: Record<string, string>,
+    { at, day, reference }: Record<string, string>,
   ) => {
-    const options = { ...query, kind: kind!, at: instantOf(at!), ...(reference && { reference }) };
+    const options = { ...query, kind: kind!, at: instantOf(at!), ...(day && { day }), ...(reference && { reference }) };
     const send = (preview: boolean) =>
       call("POST", apiPath("/api/products/stock-updates/files", { ...options, preview }), {
         body,
@@ -53,9 +53,8 @@ export function StockFilePage() {
       showOutcome(words.done);
     };
     const result = await send(true);
-    setShown(
-      result.lines.some(({ outcome }) => outcome === "RECORDED") ? { result, confirm } : { result },
-    );
+    const isNew = result.wines.length > 0 || result.lines.some((it) => it.outcome === "RECORDED");
+    setShown(isNew ? { result, confirm } : { result });
   };
   const confirm = shown?.confirm;
   const time = TIMES[kind ?? "SALES"];
@@ -70,6 +69,11 @@ export function StockFilePage() {
           button={text.pos.check}
           action={check}
           onChange={reset}
+          inputs={(mapped) =>
+            kind && kind !== "COUNT" && (
+              <Identity key={kind} isSales={kind === "SALES"} hasReceipts={mapped.includes("receipt")} onInput={reset} />
+            )
+          }
           staysOpen
           hasNextStep={!!confirm}
         >
@@ -100,15 +104,6 @@ export function StockFilePage() {
             onInput={reset}
             required
           />
-          {kind !== "COUNT" && (
-            <Field
-              name="reference"
-              label={text.reference}
-              hint={words.referenceHint}
-              maxLength={100}
-              onInput={reset}
-            />
-          )}
         </FileImport>
       </Section>
       {shown && (
@@ -136,13 +131,36 @@ export function StockFilePage() {
   );
 }
 
-function Changes({ lines, wines }: Result) {
+type IdentityProps = { isSales: boolean; hasReceipts: boolean; onInput: () => void };
+
+/** Asks for what tells a corrected file from a new one, if its rows have no receipt numbers. */
+function Identity({ isSales, hasReceipts, onInput }: IdentityProps) {
+  const hasDay = isSales && !hasReceipts;
+  return (
+    <>
+      {hasDay && (
+        <Field name="day" type="date" label={words.day} hint={words.dayHint} max={thisDay()} onInput={onInput} required />
+      )}
+      <Field
+        name="reference"
+        label={hasDay ? words.register : text.reference}
+        hint={hasDay ? words.registerHint : words.referenceHint}
+        maxLength={100}
+        onInput={onInput}
+        required={!isSales && !hasReceipts}
+      />
+    </>
+  );
+}
+
+function Changes({ lines, wines, replacesFile }: Result) {
   const serious = wines.filter(({ taking }) => affectsCustomers(taking));
   const { shown, more } = useFirstRows([...new Set([...serious, ...wines])]);
   const alreadyRecorded = lines.filter(({ outcome }) => outcome === "ALREADY_RECORDED").length;
   const summary = words.changes({ count: wines.length });
   return (
     <>
+      {replacesFile && <p class="notice warning">{words.replaces}</p>}
       <p class={serious.length > 0 ? "notice warning" : "notice"} role="alert">
         {summary} {serious.length > 0 && words.serious({ count: serious.length })}{" "}
         {alreadyRecorded > 0 && words.known({ count: alreadyRecorded })}

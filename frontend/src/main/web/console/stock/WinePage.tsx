@@ -261,6 +261,7 @@ function causeOf({ kind, reference, reason }: Api["MovementView"]) {
   if (kind === "SOLD") return <OrderLink id={reference} />;
   if (reference.startsWith("count/")) return text.pos.counted;
   if (reference.startsWith("till/console/")) return undefined;
+  if (reference.startsWith("till/day/")) return reference.split("/").slice(2, 4).join(" ");
   if (reference.startsWith("till/")) return reference.slice("till/".length);
   return kind === "RECEIVED" ? reference : reason;
 }

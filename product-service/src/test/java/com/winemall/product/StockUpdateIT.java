@@ -26,7 +26,6 @@ import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -295,7 +294,7 @@ class StockUpdateIT {
         assertOnHand(6);
         assertThat(deliver("d-1", 6, arrival)).isEqualTo("ALREADY_RECORDED");
         assertThat(deliver("d-2", -1, arrival)).isEqualTo("INVALID");
-        upload("kind=DELIVERIES", "SKU,Qty\n@,3");
+        upload("kind=DELIVERIES&reference=d-3", "SKU,Qty\n@,3");
         assertOnHand(9);
     }
 
@@ -379,12 +378,12 @@ class StockUpdateIT {
         var order = reserved(1);
         var file = "SKU,Qty\n@,10";
 
-        var preview = upload("kind=SALES&preview=true", file);
+        var preview = upload("kind=SALES&reference=monday&preview=true", file);
 
         assertThat(preview.at("/wines/0/taking/unpaidOrders/0/orderId").asString())
                 .isEqualTo(order.toString());
         assertOnHand(10);
-        assertThat(upload("kind=SALES", file)).isEqualTo(preview);
+        assertThat(upload("kind=SALES&reference=monday", file)).isEqualTo(preview);
         assertOnHand(0);
     }
 
@@ -392,13 +391,66 @@ class StockUpdateIT {
     void the_same_file_twice_changes_nothing_unless_it_has_a_new_reference() {
         var file = "상품코드;수량\n@;-1\nnot-ours;-1\n@;-1";
 
-        assertThat(outcomes(upload("kind=DIFFERENCES", file)))
+        assertThat(outcomes(upload("kind=DIFFERENCES&reference=monday", file)))
                 .isEqualTo("RECORDED UNKNOWN RECORDED");
-        assertThat(outcomes(upload("kind=DIFFERENCES", file)))
+        assertThat(outcomes(upload("kind=DIFFERENCES&reference=monday", file)))
                 .isEqualTo("ALREADY_RECORDED UNKNOWN ALREADY_RECORDED");
         assertOnHand(8);
         upload("kind=DIFFERENCES&reference=tuesday", file);
         assertOnHand(6);
+    }
+
+    @Test
+    void a_file_without_receipts_is_not_identified_by_its_content() {
+        assertThat(rejection("kind=SALES", "SKU,Qty\n@,2")).contains("\"day\"");
+        assertThat(rejection("kind=DELIVERIES", "SKU,Qty,Receipt\n@,2,")).contains("\"reference\"");
+        assertThat(rejection("kind=SALES&day=2999-01-01", "SKU,Qty\n@,2")).contains("future");
+
+        upload(salesOf("2025-03-01"), "SKU,Qty\n@,2");
+        upload(salesOf("2025-03-02"), "SKU,Qty\n@,2");
+        upload(salesOf("2025-03-02") + "/2", "SKU,Qty\n@,1");
+
+        assertOnHand(5);
+    }
+
+    @Test
+    void a_corrected_file_applies_only_its_differences_to_the_day() {
+        var other = wines.add(Map.of("sku", sku + "-B"));
+        var day = salesOf("2025-03-01");
+        assertThat(upload(day, "SKU,Qty\n@,2\n@-B,1").get("replacesFile").asBoolean()).isFalse();
+
+        var corrected = upload(day, "SKU,Qty\n@,5\n@-B,1");
+
+        assertThat(outcomes(corrected)).isEqualTo("RECORDED ALREADY_RECORDED");
+        assertThat(corrected.get("replacesFile").asBoolean()).isTrue();
+        assertOnHand(5);
+        assertThat(wines.stock(other).onHand()).isEqualTo(9);
+        upload(day, "SKU,Qty\n@,2");
+        upload(day, "SKU,Qty\n@,2");
+        assertOnHand(8);
+        assertThat(wines.stock(other).onHand()).isEqualTo(10);
+        upload(day, "SKU,Qty\n@,5");
+        assertOnHand(5);
+    }
+
+    @Test
+    void a_correction_changes_neither_what_was_counted_nor_a_wine_with_an_unreadable_row() {
+        var day = salesOf("2025-03-01");
+        var file = "SKU,Qty,Time\n@,%d,2025-03-01T09:00Z\n@,%d,%s";
+        upload(day, file.formatted(1, 2, "2025-03-01T14:00Z"));
+        count(9, Instant.parse("2025-03-01T12:00:00Z"));
+        assertOnHand(7);
+
+        assertThat(outcomes(upload(day, file.formatted(1, 2, "later")))).isEqualTo("INVALID INVALID");
+        assertOnHand(7);
+        assertThat(outcomes(upload(day, file.formatted(4, 3, "2025-03-01T14:30Z"))))
+                .isEqualTo("SUPERSEDED RECORDED");
+        assertOnHand(6);
+    }
+
+    /// Each test has a register of its own.
+    private String salesOf(String day) {
+        return "kind=SALES&day=" + day + "&reference=" + sku;
     }
 
     @Test

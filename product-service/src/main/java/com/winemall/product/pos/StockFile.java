@@ -77,19 +77,17 @@ final class StockFile {
     /// each day.
     ///
     /// @param sign the quantity multiplier: -1 if the file lists sold units as positive numbers
-    /// @param reference the reference for rows without a receipt; null to derive it from the file
-    ///   content
+    /// @param reference the reference for rows without a receipt
     /// @param at the default for rows without a time
     /// @param now the current time in the shop's zone
     /// @param country the shop's country, whose order of day and month its POS is likely to use
     static List<UpdateLine> differences(
             MappedFile file,
             int sign,
-            @Nullable String reference,
+            String reference,
             Instant at,
             ZonedDateTime now,
             String country) {
-        var ofFile = reference == null || reference.isBlank() ? fingerprint(file) : reference;
         var rows = rowsOf(file);
         // The clock of a POS may be fast, or in another zone.
         var dates =
@@ -99,7 +97,7 @@ final class StockFile {
                         country);
         List<UpdateLine> lines = new ArrayList<>();
         for (var row : rows) {
-            var receipt = row.get("receipt").isEmpty() ? ofFile : row.get("receipt");
+            var receipt = row.get("receipt");
             var written = dateAndTime(row);
             var time = TimeReader.find(written).flatMap(_ -> dates.instant(written, now.getZone()));
             UnreadableCell unreadable = null;
@@ -111,10 +109,18 @@ final class StockFile {
                                 dates.isAmbiguous(written) ? Cause.AMBIGUOUS_DATE : Cause.TIME,
                                 written);
             }
-            var ofRow = time.map(it -> receipt + " " + it).orElse(receipt);
+            var ofRow = (receipt.isEmpty() ? reference : receipt) + time.map(it -> " " + it).orElse("");
             lines.add(line(row, sign, ofRow, time.orElse(at), unreadable));
         }
         return lines;
+    }
+
+    /// Whether only a day or a reference can tell if the file was imported before.
+    static boolean lacksReceipts(MappedFile file) {
+        return !file.has("receipt")
+                || file.rows().stream()
+                        .filter(row -> !row.get("sku").isEmpty() || !row.get("barcode").isEmpty())
+                        .anyMatch(row -> row.get("receipt").isEmpty());
     }
 
     private static List<MappedFile.Row> rowsOf(MappedFile file) {
@@ -140,15 +146,5 @@ final class StockFile {
                 quantity.isEmpty() ? UnreadableCell.of(Cause.QUANTITY, row.get("quantity")) : other;
         return new UpdateLine(
                 row.number(), wine, sign * quantity.orElse(0), reference, at, unreadable);
-    }
-
-    /// The format of the file and the order of its rows make no difference.
-    private static String fingerprint(MappedFile file) {
-        var content =
-                rowsOf(file).stream()
-                        .map(row -> CONTENT.stream().map(row::get).collect(joining("\t")))
-                        .sorted()
-                        .collect(joining("\n"));
-        return HexFormat.of().formatHex(Sha256.of(content), 0, 8);
     }
 }

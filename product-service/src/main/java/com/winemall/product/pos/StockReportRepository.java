@@ -1,4 +1,5 @@
 package com.winemall.product.pos;
+import java.util.UUID;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.booleans;
 import static com.winemall.starter.database.jdbc.SqlArrays.ints;
@@ -78,6 +79,29 @@ class StockReportRepository {
                     quantities.put(row.getString("reference"), row.getInt("quantity"));
                 });
         return quantities;
+    }
+
+    List<ProductId> winesOf(SalesDay day) {
+        return jdbc.sql(
+                        "select distinct product_id from stock_report where kind = 'DIFFERENCES' and starts_with(reference, ?)")
+                .param(day.prefix())
+                .query((row, _) -> new ProductId(row.getObject("product_id", UUID.class)))
+                .list();
+    }
+
+    List<SalesDay.Total> totals(ProductId wine, SalesDay day) {
+        return jdbc.sql(
+                        """
+                        select regexp_replace(reference, '#[0-9]+$', '') as reference, sum(quantity)::integer as quantity,
+                               max(at) as at, count(*)::integer as revisions
+                        from stock_report
+                        where product_id = :wine and kind = 'DIFFERENCES' and starts_with(reference, :day)
+                        group by 1
+                        """)
+                .param("wine", wine.value())
+                .param("day", day.prefix())
+                .query(RecordMapper.of(SalesDay.Total.class))
+                .list();
     }
 
     Optional<Instant> countedAt(ProductId wine) {

@@ -1,4 +1,8 @@
 package com.winemall.product.pos;
+import com.winemall.spreadsheets.MappedFile;
+import java.util.Collections;
+import java.time.LocalTime;
+import java.time.LocalDate;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.settings.CurrentSettings;
@@ -87,7 +91,7 @@ class StockUpdateController {
                     new UpdateLine(
                             lines.size() + 1, line.wine(), line.quantity(), reference, at, null));
         }
-        return updating.handle(new UpdateStock(body.kind(), lines, caller.name(), preview));
+        return updating.handle(new UpdateStock(body.kind(), lines, caller.name(), preview, null));
     }
 
     @Operation(
@@ -101,9 +105,12 @@ class StockUpdateController {
 
     /// @param kind the meaning of the quantities: units sold (`SALES`), signed adjustments
     ///   (`DIFFERENCES`), units received (`DELIVERIES`) or a stocktake (`COUNT`)
-    /// @param at the time of the count, or of rows without their own time
-    /// @param reference the deduplication reference for rows without a receipt number; derived from
-    ///   the file content by default
+    /// @param at the time of the count, or of rows without their own time; by default now, or the end
+    ///   of `day`
+    /// @param day the sales day of rows without a receipt number. The file replaces an earlier one
+    ///   with the same `day` and `reference`. Only for `SALES` and `DIFFERENCES`
+    /// @param reference the deduplication reference for rows without a receipt number, which need
+    ///   it or a `day`. With a `day`, it distinguishes the files of several registers
     /// @param preview whether to return the result without changing stock
     @Operation(
             summary = "Import a stock file",
@@ -120,11 +127,12 @@ class StockUpdateController {
             ColumnChoice choice,
             @RequestParam FileKind kind,
             @RequestParam(required = false) @Nullable Instant at,
+            @RequestParam(required = false) @Nullable LocalDate day,
             @RequestParam(required = false) @Nullable String reference,
             @RequestParam(defaultValue = "false") boolean preview,
             @RequestBody byte[] file) {
         KnownParameters.require(
-                request, "titleRow", "columns", "skipRows", "kind", "at", "reference", "preview");
+                request, "titleRow", "columns", "skipRows", "kind", "at", "day", "reference", "preview");
         var meaning =
                 switch (kind) {
                     case SALES, DIFFERENCES -> UpdateKind.DIFFERENCES;
@@ -138,21 +146,54 @@ class StockUpdateController {
         }
         var region = settings.get().region();
         var now = clock.instant().atZone(region.zone());
+        var name = reference == null || reference.isBlank() ? "" : reference;
+        var salesDay = salesDay(mapped, meaning, day, name, now.toLocalDate());
+        if (at == null && day != null) {
+            var end = day.atTime(LocalTime.MAX).atZone(region.zone()).toInstant();
+            time = Collections.min(List.of(time, end.truncatedTo(ChronoUnit.SECONDS)));
+        }
         var lines =
-                switch (kind) {
-                    case COUNT -> StockFile.count(mapped, time);
-                    case DIFFERENCES, DELIVERIES ->
-                            StockFile.differences(
-                                    mapped, 1, reference, time, now, region.country());
-                    case SALES ->
-                            StockFile.differences(
-                                    mapped, -1, reference, time, now, region.country());
-                };
-        var result = updating.handle(new UpdateStock(meaning, lines, caller.name(), preview));
+                kind == FileKind.COUNT
+                        ? StockFile.count(mapped, time)
+                        : StockFile.differences(
+                                mapped,
+                                kind == FileKind.SALES ? -1 : 1,
+                                salesDay == null ? name : salesDay.prefix(),
+                                time,
+                                now,
+                                region.country());
+        var result = updating.handle(new UpdateStock(meaning, lines, caller.name(), preview, salesDay));
         if (!preview) {
             choices.save(mapped);
         }
         return result;
+    }
+
+    /// The content cannot identify a file: a corrected one differs, and two days may be equal.
+    ///
+    /// @return null if the receipts, the reference or the time of a count identify all rows
+    private static @Nullable SalesDay salesDay(
+            MappedFile file, UpdateKind kind, @Nullable LocalDate day, String reference, LocalDate today) {
+        if (day != null && kind != UpdateKind.DIFFERENCES) {
+            throw ProblemException.invalid("day", "is only for SALES and DIFFERENCES");
+        }
+        if (day != null && day.isAfter(today)) {
+            throw ProblemException.invalid("day", "cannot be in the future");
+        }
+        if (reference.length() > StockFile.REFERENCE_MAX) {
+            throw ProblemException.invalid(
+                    "reference", "must have at most " + StockFile.REFERENCE_MAX + " characters");
+        }
+        if (kind == UpdateKind.COUNT || !StockFile.lacksReceipts(file)) {
+            return null;
+        }
+        if (day == null && reference.isEmpty()) {
+            throw kind == UpdateKind.DELIVERIES
+                    ? ProblemException.invalid("reference", "is required for rows without a receipt number")
+                    : ProblemException.invalid(
+                            "day", "is required for rows without a receipt number, unless they have a reference");
+        }
+        return day == null ? null : new SalesDay(day, reference.strip());
     }
 
     private Instant timeOf(UpdateKind kind, @Nullable Instant at) {

@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param lines the result of each line
 /// @param wines the products whose stock changes
-record StockUpdateResult(List<StockLineResult> lines, List<WineStockChange> wines) {
+/// @param replacesFile whether a file with the same `day` and `reference` was imported before, so
+///   that only the differences count
+record StockUpdateResult(List<StockLineResult> lines, List<WineStockChange> wines, boolean replacesFile) {
 
     /// The result of one stock update line.
     ///

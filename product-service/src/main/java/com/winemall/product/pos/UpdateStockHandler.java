@@ -1,4 +1,5 @@
 package com.winemall.product.pos;
+import java.util.stream.Stream;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
@@ -65,14 +66,26 @@ class UpdateStockHandler {
     }
 
     StockUpdateResult handle(UpdateStock update) {
-        var wines = reports.winesWith(update.lines().stream().map(UpdateLine::wine).toList());
-        var result = new StockUpdateResult(new ArrayList<>(), new ArrayList<>());
+        var ofEarlierFile =
+                Stream.ofNullable(update.day())
+                        .flatMap(it -> reports.winesOf(it).stream())
+                        .map(it -> new WineNumber(it, "", ""))
+                        .toList();
+        var wines =
+                reports.winesWith(
+                        Stream.concat(update.lines().stream().map(UpdateLine::wine), ofEarlierFile.stream()).toList());
+        var result = new StockUpdateResult(new ArrayList<>(), new ArrayList<>(), !ofEarlierFile.isEmpty());
         Map<Candidate, List<UpdateLine>> byWine = new LinkedHashMap<>();
         for (var line : update.lines()) {
             switch (wines.find(line.wine(), update.kind())) {
                 case Match.One(var wine) ->
                         byWine.computeIfAbsent(wine, _ -> new ArrayList<>()).add(line);
                 case Match.None(var outcome) -> addResults(result, List.of(line), outcome, null);
+            }
+        }
+        for (var number : ofEarlierFile) {
+            if (wines.find(number, update.kind()) instanceof Match.One(var wine)) {
+                byWine.putIfAbsent(wine, List.of());
             }
         }
         var now = clock.instant();
@@ -110,9 +123,8 @@ class UpdateStockHandler {
             addResults(result, lines, Outcome.UNKNOWN, null);
             return;
         }
-        var byReference =
-                lines.stream()
-                        .collect(groupingBy(UpdateLine::reference, LinkedHashMap::new, toList()));
+        var day = update.day();
+        var byReference = byReference(lines.stream().filter(it -> day == null || !day.has(it)));
         var recorded = reports.quantities(wine.id(), update.kind(), byReference.keySet());
         var countedAt = reports.countedAt(wine.id()).orElse(null);
         List<StockReport> newReports = new ArrayList<>();
@@ -124,9 +136,21 @@ class UpdateStockHandler {
                 newReports.add(report.orElseThrow());
             }
         }
+        if (day != null) {
+            var ofDay = byReference(lines.stream().filter(day::has));
+            var correction =
+                    SalesDay.correction(ofDay, reports.totals(wine.id(), day), countedAt, wineUpdate.now());
+            correction.outcomes().forEach((reference, outcome) ->
+                    addResults(result, ofDay.getOrDefault(reference, List.of()), outcome, wine.id()));
+            newReports.addAll(correction.differences());
+        }
         if (!newReports.isEmpty()) {
             apply(update, wineUpdate, newReports).ifPresent(result.wines()::add);
         }
+    }
+
+    private static Map<String, List<UpdateLine>> byReference(Stream<UpdateLine> lines) {
+        return lines.collect(groupingBy(UpdateLine::reference, LinkedHashMap::new, toList()));
     }
 
     /// Differences are added up first, so that no order loses its bottle to a sale that was voided.

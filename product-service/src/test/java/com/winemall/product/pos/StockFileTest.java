@@ -49,7 +49,7 @@ class StockFileTest {
     }
 
     @Test
-    void a_date_without_a_time_does_not_change_what_identifies_a_file() {
+    void a_date_without_a_time_is_ignored() {
         assertThat(sales("Date;SKU;Qty\n2027-01-04;A;3\nEnd of day;;"))
                 .isEqualTo(sales("SKU;Qty\nA;3"));
     }
@@ -57,6 +57,6 @@ class StockFileTest {
     private static List<UpdateLine> sales(String file) {
         var rows = SpreadsheetReader.read(file.getBytes(UTF_8));
         var mapped = ColumnMapping.read(StockFile.LAYOUT, rows, ColumnChoice.NONE);
-        return StockFile.differences(mapped, -1, null, NOW.toInstant(), NOW, "FR");
+        return StockFile.differences(mapped, -1, "monday", NOW.toInstant(), NOW, "FR");
     }
 }

@@ -280,6 +280,33 @@ class ConsoleFormsIT extends ConsoleTest {
     }
 
     @Test
+    void the_sales_of_a_day_are_corrected_by_skipping_a_group_of_rows() {
+        var sku = unique("A");
+        var wine = merchant.addWine(10, Map.of("sku", sku));
+        var file = "SKU,Quantity,State\n@,2,Closed\n@,6,Cancelled\n@,1,Training".replace("@", sku);
+        var now = timeInput(shop.now());
+        open("/console/till-file");
+        page.locator("input[type=file]").setInputFiles(csv(file));
+        assertThat(page.getByLabel("Cancelled (1 row)")).isChecked();
+        page.getByLabel("Sales: 2 means").check();
+        page.getByLabel("Time of last sale").fill(now);
+        page.getByLabel("Sales day").fill(now.substring(0, 10));
+        button("Preview changes").click();
+        button("Update stock").click();
+        assertThat(page.getByText("Stock updated.")).isVisible();
+        assertThat(merchant.stockOf(wine)).isEqualTo(available(7));
+
+        page.getByLabel("Training (1 row)").check();
+        button("Preview changes").click();
+        assertThat(page.getByText("This file replaces an earlier one")).isVisible();
+        saveScreenshot("pos-correction");
+        button("Update stock").click();
+
+        assertThat(page.getByText("Stock updated.")).isVisible();
+        assertThat(merchant.stockOf(wine)).isEqualTo(available(8));
+    }
+
+    @Test
     void a_case_is_delivered_by_its_barcode_once_that_is_confirmed_to_be_on_its_box() {
         var wine = merchant.addWine(1, Map.of("packSize", 6, "barcode", "5901234123457"));
         open("/console/stock/" + wine.id());
@@ -294,6 +321,7 @@ class ConsoleFormsIT extends ConsoleTest {
         page.locator("input[type=file]").setInputFiles(csv("EAN,Quantity\n5901234123457,2"));
         page.getByLabel("Deliveries: 6").check();
         page.getByLabel("Delivered at").fill(timeInput(shop.now()));
+        page.getByLabel("Reference").fill("Delivery note 17");
         button("Preview changes").click();
         button("Update stock").click();
 
