@@ -58,11 +58,13 @@ export function ImportReadings({ of: all, ...answering }: Answering & { of: Read
     .map((it) => ({ ...it, questions: it.questions.filter((asked) => !isAboutPrices(asked)) }))
     .filter((it) => it.lowest || it.questions.length > 0);
   if (readings.length === 0) return null;
-  const open = readings.flatMap((it) => it.questions).filter((it) => !it.answer).length;
+  const questions = readings.flatMap((it) => it.questions);
+  const open = questions.filter((it) => !it.answer).length;
+  const check = questions.length > 0 ? words.checkAnswers : words.checkValues;
   return (
     <Section title={words.readings}>
       <p class={open > 0 ? "notice warning" : "notice"} role="status">
-        {open > 0 ? words.openQuestions({ count: open }) : words.noQuestions}
+        {open > 0 ? words.openQuestions({ count: open }) : check}
       </p>
       {readings.map((it) => (
         <Column key={`${it.field} ${it.title}`} of={it} {...answering} />

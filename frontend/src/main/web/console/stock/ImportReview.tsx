@@ -64,6 +64,7 @@ export function ImportReview({ first, answers, onAnswer, reloadJobs, onStart }: 
     if (isOutdated) return;
     const path = apiPath("/api/products/imports/jobs", {
       ...query,
+      fileName: file.name,
       forSale: arrival !== "paused",
       asDrafts: arrival !== "paused" && arrival !== "published",
     });

@@ -1,4 +1,5 @@
 package com.winemall.product.imports;
+import org.jspecify.annotations.Nullable;
 
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
@@ -44,7 +45,7 @@ class BackgroundImportJob implements PollingJob {
     private static final int RETAINED_MAX = 10;
     private static final String COLUMNS =
             """
-            id, status, waiting, created, changed, unchanged, skipped, undone, kept, started_at, ended_at,
+            id, file_name, status, waiting, created, changed, unchanged, skipped, undone, kept, started_at, ended_at,
             (select count(*)::integer from product_import_wine w
              where w.import_id = product_import.id and w.held_back
                and (select p.status from product p where p.id = w.product_id) = 'DRAFT') as drafts,
@@ -119,7 +120,7 @@ class BackgroundImportJob implements PollingJob {
     /// Call [#lockIfIdle] first.
     @Transactional(propagation = Propagation.MANDATORY)
     public ImportJob add(
-            List<PlannedRow> planned, Map<ProductId, List<String>> addresses, boolean asDrafts) {
+            List<PlannedRow> planned, Map<ProductId, List<String>> addresses, boolean asDrafts, @Nullable String fileName) {
         jdbc.sql(
                         """
                         delete from product_import
@@ -133,13 +134,14 @@ class BackgroundImportJob implements PollingJob {
         jdbc.sql(
                         """
                         insert into product_import (id, status, waiting, unchanged, skipped, remarks,
-                                                    as_drafts, started_at, ended_at)
+                                                    as_drafts, file_name, started_at, ended_at)
                         values (:id, :status, :waiting, :unchanged, :skipped, :remarks::jsonb,
-                                :asDrafts, :now, :endedAt)
+                                :asDrafts, :fileName, :now, :endedAt)
                         """)
                 .param("id", id)
                 .param("status", (steps.isEmpty() ? Status.DONE : Status.RUNNING).name())
                 .param("asDrafts", asDrafts)
+.param("fileName", fileName)
                 .param("waiting", steps.size())
                 .param("unchanged", PlannedRow.count(planned, Outcome.UNCHANGED))
                 .param("skipped", PlannedRow.count(planned, Outcome.SKIPPED))

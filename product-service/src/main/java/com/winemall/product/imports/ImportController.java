@@ -1,4 +1,5 @@
 package com.winemall.product.imports;
+import org.jspecify.annotations.Nullable;
 
 import com.winemall.product.ProductProblem;
 import com.winemall.product.imports.columns.WineListLayout;
@@ -159,6 +160,7 @@ class ImportController {
     /// @param answers the answers to import questions, as `id:value,id:value`
     /// @param asDrafts whether to hold new products as drafts instead of publishing them; counted
     ///   in `drafts`
+    /// @param fileName the name by which the list of imports shows this one, of up to 255 characters
     /// @param guided whether to keep rows with missing fields as drafts and ask additional
     ///   questions
     @Operation(
@@ -182,16 +184,20 @@ class ImportController {
             @Valid ImportOptions options,
             @RequestParam(defaultValue = "") String answers,
             @RequestParam(defaultValue = "false") boolean asDrafts,
+            @RequestParam(required = false) @Nullable String fileName,
             @RequestParam(defaultValue = "false") boolean guided,
             @RequestBody byte[] file) {
         requireKnownParameters(request);
+        if (fileName != null && !fileName.matches("\\P{Cntrl}{1,255}")) {
+            throw ProblemException.invalid("fileName", "must have 1 to 255 printable characters");
+        }
         var list = lists.chosen(file, choice, options, answers, guided);
         return idempotency.once(
                 caller,
                 request,
                 List.of(choice, options, answers, asDrafts, file, guided),
                 () -> {
-                    var job = importing.start(list, asDrafts);
+                    var job = importing.start(list, asDrafts, fileName);
                     lists.saveChoices(list);
                     return ResponseEntity.accepted()
                             .location(URI.create("/api/products/imports/jobs/" + job.id()))
@@ -344,7 +350,7 @@ class ImportController {
     /// A misspelt `priceFactor` or `forSale` would put wines on sale at the wrong price.
     private static void requireKnownParameters(HttpServletRequest request) {
         var options = Stream.of(ImportOptions.class.getRecordComponents()).map(it -> it.getName());
-        var others = Stream.of("titleRow", "columns", "skipRows", "answers", "asDrafts", "guided");
+        var others = Stream.of("titleRow", "columns", "skipRows", "answers", "asDrafts", "fileName", "guided");
         KnownParameters.require(request, Stream.concat(others, options).toArray(String[]::new));
     }
 

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// `unchanged`, `skipped` and `incomplete`.
 ///
 /// @param id the import job ID
+/// @param fileName the name of the file, if the request stated it
 /// @param status the job status
 /// @param waiting the number of rows not yet processed, including those left by a cancellation
 /// @param created the number of products created
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param endedAt when the job ended; absent while it is importing, publishing or undoing
 record ImportJob(
         UUID id,
+        @Nullable String fileName,
         Status status,
         int waiting,
         int created,

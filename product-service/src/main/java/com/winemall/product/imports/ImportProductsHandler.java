@@ -1,4 +1,5 @@
 package com.winemall.product.imports;
+import org.jspecify.annotations.Nullable;
 
 import com.winemall.product.ProductProblem;
 import com.winemall.product.imports.columns.WineList;
@@ -49,10 +50,10 @@ class ImportProductsHandler {
 
     /// @throws ProblemException `IMPORT_RUNNING`
     @Transactional(propagation = Propagation.MANDATORY)
-    public ImportJob start(WineList list, boolean asDrafts) {
+    public ImportJob start(WineList list, boolean asDrafts, @Nullable String fileName) {
         requireIdle();
         var planned = plan(list);
-        return jobs.add(planned, PhotoColumn.addresses(list.file(), planned), asDrafts);
+        return jobs.add(planned, PhotoColumn.addresses(list.file(), planned), asDrafts, fileName);
     }
 
     /// Returns what [#storeAll] would, and stores nothing.

@@ -174,9 +174,10 @@ class WineImportPagesIT extends ConsoleTest {
         assertThat(page.locator("button:text-matches('^Import ')")).isDisabled();
         held.getFirst().resume();
 
-        assertThat(page.getByText("No questions left.")).isVisible();
+        assertThat(page.getByText("Check the selected answers")).isVisible();
         page.getByLabel("Status for new wines").selectOption("Published and on sale");
         startImport("Import 3 wines");
+        assertThat(page.locator(".import-job h3").first()).containsText(csv("").name + " · ");
         assertThat(
                         imported().stream()
                                 .map(it ->

@@ -1,0 +1,1 @@
+alter table product_import add column file_name text;
