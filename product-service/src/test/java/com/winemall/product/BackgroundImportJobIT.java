@@ -48,6 +48,24 @@ class BackgroundImportJobIT {
     }
 
     @Test
+    void a_named_import_leaves_out_a_skipped_product_with_all_its_variants() {
+        var file =
+                """
+                Handle,Title,Vendor,Type,Country,Option1 Value,Variant Price,Channel
+                a,Amsel,%1$s,Red,Germany,750ml,30000,Web
+                b,Drossel,%1$s,Red,Germany,750ml,30000,Trade
+                b,,,,,1500ml,70000,
+                """
+                        .formatted(producer)
+                        .getBytes(UTF_8);
+
+        var job = imports.awaitEnd(imports.start("?skipRows=8:trade&fileName=spring.csv", file));
+
+        assertThat(WineImports.counts(job)).isEqualTo("1 0 0 0");
+        assertThat(job.path("fileName").asString()).isEqualTo("spring.csv");
+    }
+
+    @Test
     void the_next_vintage_gets_its_own_bottles_and_invalid_rows_are_explained() {
         var sku = UUID.randomUUID().toString();
         var old =

@@ -1,4 +1,5 @@
 package com.winemall.product;
+import java.time.Duration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

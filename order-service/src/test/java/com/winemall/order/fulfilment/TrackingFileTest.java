@@ -114,6 +114,16 @@ class TrackingFileTest {
                 .isInstanceOf(ProblemException.class);
     }
 
+    @Test
+    void a_void_label_ships_nothing() {
+        var file = "order,tracking,Label\n7F50D1A6,1,Void\n7F50D1A6,2,Printed".getBytes(UTF_8);
+        var withoutVoid = new ColumnChoice(null, null, "3:void");
+
+        assertThatThrownBy(() -> read(file, "CJ")).isInstanceOf(ProblemException.class);
+        var mapped = ColumnMapping.read(TrackingFile.LAYOUT, SpreadsheetReader.read(file), withoutVoid);
+        assertThat(TrackingFile.parcels(mapped, "CJ")).extracting(Row::trackingNumber).containsExactly("2");
+    }
+
     private static List<Row> read(byte[] file, String carrier) {
         return TrackingFile.parcels(
                 ColumnMapping.read(

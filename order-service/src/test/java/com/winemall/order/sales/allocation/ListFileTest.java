@@ -119,7 +119,18 @@ class ListFileTest {
         }
     }
 
+    @Test
+    void a_skipped_group_gets_no_share() {
+        var list = "kim@example.com,1,2,member\nlee@example.com,3,4,left";
+
+        assertThat(ofTwoWines(list, new ColumnChoice(null, null, "4:left"))).containsExactly(List.of(1, 2));
+    }
+
     private static List<List<Integer>> ofTwoWines(String list) {
+        return ofTwoWines(list, ColumnChoice.NONE);
+    }
+
+    private static List<List<Integer>> ofTwoWines(String list, ColumnChoice choice) {
         var file =
                 new ListFile(
                         "two",
@@ -129,7 +140,7 @@ class ListFileTest {
         return file
                 .rows(
                         SpreadsheetReader.read(list.getBytes(UTF_8)),
-                        table -> ColumnMapping.read(file.layout(), table, ColumnChoice.NONE))
+                        table -> ColumnMapping.read(file.layout(), table, choice))
                 .stream()
                 .map(Row::quantities)
                 .toList();
