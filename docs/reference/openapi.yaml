@@ -1424,6 +1424,15 @@ paths:
           type:
           - string
           - "null"
+      - description: "Skips the rows with a value in a column: `12:cancelled,3:test`.\
+          \ Empty to confirm that all rows count."
+        in: query
+        name: skipRows
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
       - description: "A spreadsheet's answers, by question ID: `3fa9c1d2e0b47a65:CREDIT,…\
           `. They are saved for files with the same headers."
         in: query
@@ -1482,6 +1491,15 @@ paths:
           type:
           - string
           - "null"
+      - description: "Skips the rows with a value in a column: `12:cancelled,3:test`.\
+          \ Empty to confirm that all rows count."
+        in: query
+        name: skipRows
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
       requestBody:
         content:
           application/octet-stream:
@@ -1524,6 +1542,15 @@ paths:
       - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
         in: query
         name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "Skips the rows with a value in a column: `12:cancelled,3:test`.\
+          \ Empty to confirm that all rows count."
+        in: query
+        name: skipRows
         required: false
         schema:
           type:
@@ -9137,6 +9164,15 @@ paths:
           type:
           - string
           - "null"
+      - description: "Skips the rows with a value in a column: `12:cancelled,3:test`.\
+          \ Empty to confirm that all rows count."
+        in: query
+        name: skipRows
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
       requestBody:
         content:
           application/octet-stream:
@@ -9282,6 +9318,15 @@ paths:
           type:
           - string
           - "null"
+      - description: "Skips the rows with a value in a column: `12:cancelled,3:test`.\
+          \ Empty to confirm that all rows count."
+        in: query
+        name: skipRows
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
       - description: The default producer for new products.
         in: query
         name: producer
@@ -9385,6 +9430,15 @@ paths:
         schema:
           type: boolean
           default: false
+      - description: "The name by which the list of imports shows this one, of up\
+          \ to 255 characters."
+        in: query
+        name: fileName
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
       - description: Whether to keep rows with missing fields as drafts and ask additional
           questions.
         in: query
@@ -9734,6 +9788,15 @@ paths:
           type:
           - string
           - "null"
+      - description: "Skips the rows with a value in a column: `12:cancelled,3:test`.\
+          \ Empty to confirm that all rows count."
+        in: query
+        name: skipRows
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
       - description: The default producer for new products.
         in: query
         name: producer
@@ -9982,6 +10045,15 @@ paths:
           type:
           - string
           - "null"
+      - description: "Skips the rows with a value in a column: `12:cancelled,3:test`.\
+          \ Empty to confirm that all rows count."
+        in: query
+        name: skipRows
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
       - description: "The meaning of the quantities: units sold (`SALES`), signed\
           \ adjustments (`DIFFERENCES`), units received (`DELIVERIES`) or a stocktake\
           \ (`COUNT`)."
@@ -9995,7 +10067,8 @@ paths:
           - DIFFERENCES
           - DELIVERIES
           - COUNT
-      - description: "The time of the count, or of rows without their own time."
+      - description: "The time of the count, or of rows without their own time; by\
+          \ default now, or the end of `day`."
         in: query
         name: at
         required: false
@@ -10004,8 +10077,20 @@ paths:
           - string
           - "null"
           format: date-time
-      - description: The deduplication reference for rows without a receipt number;
-          derived from the file content by default.
+      - description: The sales day of rows without a receipt number. The file replaces
+          an earlier one with the same `day` and `reference`. Only for `SALES` and
+          `DIFFERENCES`.
+        in: query
+        name: day
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: date
+      - description: "The deduplication reference for rows without a receipt number,\
+          \ which need it or a `day`. With a `day`, it distinguishes the files of\
+          \ several registers."
         in: query
         name: reference
         required: false
@@ -10062,6 +10147,15 @@ paths:
       - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
         in: query
         name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "Skips the rows with a value in a column: `12:cancelled,3:test`.\
+          \ Empty to confirm that all rows count."
+        in: query
+        name: skipRows
         required: false
         schema:
           type:
@@ -12422,6 +12516,15 @@ paths:
           type:
           - string
           - "null"
+      - description: "Skips the rows with a value in a column: `12:cancelled,3:test`.\
+          \ Empty to confirm that all rows count."
+        in: query
+        name: skipRows
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
       requestBody:
         content:
           application/json:
@@ -12488,6 +12591,15 @@ paths:
       - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
         in: query
         name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "Skips the rows with a value in a column: `12:cancelled,3:test`.\
+          \ Empty to confirm that all rows count."
+        in: query
+        name: skipRows
         required: false
         schema:
           type:
@@ -12692,6 +12804,15 @@ paths:
       - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
         in: query
         name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "Skips the rows with a value in a column: `12:cancelled,3:test`.\
+          \ Empty to confirm that all rows count."
+        in: query
+        name: skipRows
         required: false
         schema:
           type:
@@ -15112,6 +15233,15 @@ paths:
           type:
           - string
           - "null"
+      - description: "Skips the rows with a value in a column: `12:cancelled,3:test`.\
+          \ Empty to confirm that all rows count."
+        in: query
+        name: skipRows
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
       requestBody:
         content:
           application/octet-stream:
@@ -15154,6 +15284,15 @@ paths:
       - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
         in: query
         name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "Skips the rows with a value in a column: `12:cancelled,3:test`.\
+          \ Empty to confirm that all rows count."
+        in: query
+        name: skipRows
         required: false
         schema:
           type:
@@ -15894,7 +16033,7 @@ paths:
 
         The response includes the first 100 rows of each remark:
 
-        - A row is not imported with `NO_ADDRESS`, `FORMER_ADDRESS`, `NOT_CONFIRMED` or `SAME_MAILBOX`.
+        - A row is not imported with `NO_ADDRESS`, `SKIPPED` (by `skipRows`), `INACTIVE`, `FORMER_ADDRESS`, `NOT_CONFIRMED` or `SAME_MAILBOX`.
         - A row is partially imported with `UNUSABLE_NAME`, `CONSENT_WITHOUT_DATE`, `UNREADABLE_DATE`, `UNKNOWN_ANSWER`, `AGREED_SINCE`, `DECIDED_SINCE`, `GROUP_SKIPPED` or `NOTE_SKIPPED`.
         - `REPEATED`, `CONSENT_ENDED`, `CONSENT_ENDED_BY_UNKNOWN_ANSWER` and `OLD_CONSENT` are informational. An unrecognised consent value is treated as an opt-out, so look for that remark in a dry run.
 
@@ -15962,6 +16101,15 @@ paths:
           type:
           - string
           - "null"
+      - description: "Skips the rows with a value in a column: `12:cancelled,3:test`.\
+          \ Empty to confirm that all rows count."
+        in: query
+        name: skipRows
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
       requestBody:
         content:
           application/octet-stream:
@@ -16006,6 +16154,15 @@ paths:
       - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
         in: query
         name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "Skips the rows with a value in a column: `12:cancelled,3:test`.\
+          \ Empty to confirm that all rows count."
+        in: query
+        name: skipRows
         required: false
         schema:
           type:
@@ -20685,6 +20842,7 @@ components:
           description: The error or warning code.
           enum:
           - NO_ADDRESS
+          - SKIPPED
           - INACTIVE
           - REPEATED
           - FORMER_ADDRESS
@@ -22090,6 +22248,12 @@ components:
           description: The first distinct values.
           items:
             type: string
+        groups:
+          type: array
+          description: "The groups into which the column splits the rows; empty unless\
+            \ there are 2 to 8, or one may be cancelled."
+          items:
+            $ref: "#/components/schemas/FileRowGroup"
         number:
           type: integer
           format: int32
@@ -22099,6 +22263,7 @@ components:
           description: The column header; empty if there is none.
       required:
       - examples
+      - groups
       - number
       - title
     FileField:
@@ -22169,6 +22334,34 @@ components:
       required:
       - number
       - text
+    FileRowGroup:
+      type: object
+      description: The rows of an uploaded file that have the same value in a column.
+      properties:
+        anyValue:
+          type: boolean
+          description: "Whether the group has all dates, amounts and long texts, of\
+            \ which `value` is the first."
+        id:
+          type: string
+          description: The group's name in the parameter `skipRows`.
+        rows:
+          type: integer
+          format: int32
+          description: The number of rows.
+        skip:
+          type: boolean
+          description: "Whether skipping is proposed, because the last import did\
+            \ so or the rows may be cancelled."
+        value:
+          type: string
+          description: The value; empty for empty cells.
+      required:
+      - anyValue
+      - id
+      - rows
+      - skip
+      - value
     Finding:
       type: object
       description: A rule violation found by the consistency audit.
@@ -22738,6 +22931,9 @@ components:
           format: date-time
           description: "When the job ended; absent while it is importing, publishing\
             \ or undoing."
+        fileName:
+          type: string
+          description: "The name of the file, if the request stated it."
         id:
           type: string
           format: uuid
@@ -32430,6 +32626,10 @@ components:
           description: The result of each line.
           items:
             $ref: "#/components/schemas/StockLineResult"
+        replacesFile:
+          type: boolean
+          description: "Whether a file with the same `day` and `reference` was imported\
+            \ before, so that only the differences count."
         wines:
           type: array
           description: The products whose stock changes.
@@ -32437,6 +32637,7 @@ components:
             $ref: "#/components/schemas/WineStockChange"
       required:
       - lines
+      - replacesFile
       - wines
     StockView:
       type: object

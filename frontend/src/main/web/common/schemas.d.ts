@@ -1811,7 +1811,7 @@ export interface components {
         };
         CustomerRemark: {
             count: number;
-            remark: "NO_ADDRESS" | "INACTIVE" | "REPEATED" | "FORMER_ADDRESS" | "NOT_CONFIRMED" | "SAME_MAILBOX" | "UNUSABLE_NAME" | "CONSENT_WITHOUT_DATE" | "UNREADABLE_DATE" | "UNKNOWN_ANSWER" | "CONSENT_ENDED" | "CONSENT_ENDED_BY_UNKNOWN_ANSWER" | "AGREED_SINCE" | "DECIDED_SINCE" | "OLD_CONSENT" | "GROUP_SKIPPED" | "NOTE_SKIPPED";
+            remark: "NO_ADDRESS" | "SKIPPED" | "INACTIVE" | "REPEATED" | "FORMER_ADDRESS" | "NOT_CONFIRMED" | "SAME_MAILBOX" | "UNUSABLE_NAME" | "CONSENT_WITHOUT_DATE" | "UNREADABLE_DATE" | "UNKNOWN_ANSWER" | "CONSENT_ENDED" | "CONSENT_ENDED_BY_UNKNOWN_ANSWER" | "AGREED_SINCE" | "DECIDED_SINCE" | "OLD_CONSENT" | "GROUP_SKIPPED" | "NOTE_SKIPPED";
             rows: components["schemas"]["NamedRow"][];
             skipped: boolean;
         };
@@ -2142,6 +2142,7 @@ export interface components {
         };
         FileColumn: {
             examples: string[];
+            groups: components["schemas"]["FileRowGroup"][];
             number: number;
             title: string;
         };
@@ -2161,6 +2162,13 @@ export interface components {
         FileRow: {
             number: number;
             text: string;
+        };
+        FileRowGroup: {
+            anyValue: boolean;
+            id: string;
+            rows: number;
+            skip: boolean;
+            value: string;
         };
         Finding: {
             acknowledgement?: components["schemas"]["Acknowledgement"];
@@ -2306,6 +2314,7 @@ export interface components {
             created: number;
             drafts: number;
             endedAt?: string;
+            fileName?: string;
             id: string;
             incomplete: number;
             kept: number;
@@ -4434,6 +4443,7 @@ export interface components {
         };
         StockUpdateResult: {
             lines: components["schemas"]["StockLineResult"][];
+            replacesFile: boolean;
             wines: components["schemas"]["WineStockChange"][];
         };
         StockView: {
@@ -5444,6 +5454,7 @@ export interface operations {
             query?: {
                 titleRow?: number | null;
                 columns?: string | null;
+                skipRows?: string | null;
                 answers?: string | null;
             };
         };
@@ -5466,6 +5477,7 @@ export interface operations {
             query?: {
                 titleRow?: number | null;
                 columns?: string | null;
+                skipRows?: string | null;
             };
         };
         requestBody: {
@@ -5487,6 +5499,7 @@ export interface operations {
             query?: {
                 titleRow?: number | null;
                 columns?: string | null;
+                skipRows?: string | null;
                 answers?: string | null;
             };
         };
@@ -8318,6 +8331,7 @@ export interface operations {
             query?: {
                 titleRow?: number | null;
                 columns?: string | null;
+                skipRows?: string | null;
             };
         };
         requestBody: {
@@ -8386,6 +8400,7 @@ export interface operations {
             query?: {
                 titleRow?: number | null;
                 columns?: string | null;
+                skipRows?: string | null;
                 producer?: string | null;
                 type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | "GOODS" | null;
                 country?: string | null;
@@ -8396,6 +8411,7 @@ export interface operations {
                 priceFactor?: number | null;
                 answers?: string;
                 asDrafts?: boolean;
+                fileName?: string | null;
                 guided?: boolean;
             };
             header?: {
@@ -8526,6 +8542,7 @@ export interface operations {
             query?: {
                 titleRow?: number | null;
                 columns?: string | null;
+                skipRows?: string | null;
                 producer?: string | null;
                 type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | "GOODS" | null;
                 country?: string | null;
@@ -8602,8 +8619,10 @@ export interface operations {
             query: {
                 titleRow?: number | null;
                 columns?: string | null;
+                skipRows?: string | null;
                 kind: "SALES" | "DIFFERENCES" | "DELIVERIES" | "COUNT";
                 at?: string | null;
+                day?: string | null;
                 reference?: string | null;
                 preview?: boolean;
             };
@@ -8627,6 +8646,7 @@ export interface operations {
             query?: {
                 titleRow?: number | null;
                 columns?: string | null;
+                skipRows?: string | null;
             };
         };
         requestBody: {
@@ -9510,6 +9530,7 @@ export interface operations {
             query?: {
                 titleRow?: number | null;
                 columns?: string | null;
+                skipRows?: string | null;
             };
             path: {
                 id: string;
@@ -9536,6 +9557,7 @@ export interface operations {
             query?: {
                 titleRow?: number | null;
                 columns?: string | null;
+                skipRows?: string | null;
             };
             path: {
                 id: string;
@@ -9609,6 +9631,7 @@ export interface operations {
             query?: {
                 titleRow?: number | null;
                 columns?: string | null;
+                skipRows?: string | null;
             };
             path: {
                 id: string;
@@ -10586,6 +10609,7 @@ export interface operations {
                 carrier?: string | null;
                 titleRow?: number | null;
                 columns?: string | null;
+                skipRows?: string | null;
             };
         };
         requestBody: {
@@ -10607,6 +10631,7 @@ export interface operations {
             query?: {
                 titleRow?: number | null;
                 columns?: string | null;
+                skipRows?: string | null;
             };
         };
         requestBody: {
@@ -10922,6 +10947,7 @@ export interface operations {
                 dryRun?: boolean;
                 titleRow?: number | null;
                 columns?: string | null;
+                skipRows?: string | null;
             };
         };
         requestBody: {
@@ -10943,6 +10969,7 @@ export interface operations {
             query?: {
                 titleRow?: number | null;
                 columns?: string | null;
+                skipRows?: string | null;
             };
         };
         requestBody: {
