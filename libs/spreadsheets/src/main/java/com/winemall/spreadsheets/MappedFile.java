@@ -1,4 +1,5 @@
 package com.winemall.spreadsheets;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import com.winemall.starter.web.InvalidField;
@@ -16,8 +17,10 @@ import org.apache.poi.ss.util.CellReference;
 /// only in [#skippedRows].
 public final class MappedFile {
 
-    /// The replacement character, which stands for a letter that could not be decoded.
-    static final char LOST_LETTER = '\uFFFD';
+    /// The replacement character, which stands for a letter that could not be decoded, or a jumble
+    /// such as `±è¹Î`, which is what Korean looks like in Windows-1252.
+    private static final Pattern LOST_LETTERS =
+            Pattern.compile("\uFFFD|(?=[¡-þ]{4}).{0,2}(?:[¡-¿][À-þ]|[À-þ][¡-¿])");
 
     private final ImportLayout layout;
     private final TitledSheet sheet;
@@ -273,10 +276,10 @@ public final class MappedFile {
                     .toList();
         }
 
-        /// Returns the fields whose cells have the replacement character U+FFFD.
+        /// Returns the fields whose cells were not decoded correctly.
         public List<String> fieldsWithLostLetters() {
             return columns.keySet().stream()
-                    .filter(it -> get(it).indexOf(LOST_LETTER) >= 0)
+                    .filter(it -> LOST_LETTERS.matcher(get(it)).find())
                     .toList();
         }
     }

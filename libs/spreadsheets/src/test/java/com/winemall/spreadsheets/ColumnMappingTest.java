@@ -1,4 +1,5 @@
 package com.winemall.spreadsheets;
+import java.nio.charset.Charset;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -109,6 +110,18 @@ class ColumnMappingTest {
                                 .getFirst()
                                 .fieldsWithLostLetters())
                 .containsExactly("email");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"김민아, true", "샤또 마고, true", "홍길동, true", "«Été» ···· àéîõ, false"})
+    void a_cell_that_was_decoded_wrongly_is_not_imported(String text, boolean isGarbled) {
+        var bytes = text.getBytes(Charset.forName(isGarbled ? "x-windows-949" : "windows-1252"));
+        var cell = new String(bytes, Charset.forName("windows-1252"));
+        var rows = SpreadsheetReader.read(("email,Qty\nkim@example.com," + cell).getBytes(UTF_8));
+
+        var row = ColumnMapping.read(LIST.checkingLostLettersByRow(), rows, ColumnChoice.NONE).rows().getFirst();
+
+        assertThat(row.fieldsWithLostLetters().contains("bottles")).isEqualTo(isGarbled);
     }
 
     private static MappedFile read(String text, ColumnChoice choice) {
