@@ -183,7 +183,9 @@ function TitleRow({ of: preview, onChoose }: { of: Preview; onChoose: (row: stri
 
 /** Returns the unmapped columns that split the rows into a few groups. */
 const groupingColumns = ({ columns, fields }: Preview) =>
-  columns.filter((it) => it.groups.length > 0 && !fields.some(({ column }) => column === it.number));
+  columns.filter(
+    (it) => it.groups.length > 0 && !fields.some(({ column }) => column === it.number),
+  );
 
 type RowGroupsProps = { of: Column[]; onSkip: (id: string, skip: boolean) => void };
 
@@ -283,7 +285,9 @@ export const lettersOf = (column: number): string =>
 
 const queryOf = (preview: Preview) => ({
   titleRow: preview.titleRow,
-  columns: preview.fields.flatMap(({ name, column }) => (column ? `${name}:${column}` : [])).join(","),
+  columns: preview.fields
+    .flatMap(({ name, column }) => (column ? `${name}:${column}` : []))
+    .join(","),
   skipRows: groupingColumns(preview)
     .flatMap(({ groups }) => groups.flatMap(({ id, skip }) => (skip ? id : [])))
     .join(","),

@@ -42,7 +42,13 @@ export function StockFilePage() {
     { query, body, headers }: ChosenFile,
     { at, day, reference }: Record<string, string>,
   ) => {
-    const options = { ...query, kind: kind!, at: instantOf(at!), ...(day && { day }), ...(reference && { reference }) };
+    const options = {
+      ...query,
+      kind: kind!,
+      at: instantOf(at!),
+      ...(day && { day }),
+      ...(reference && { reference }),
+    };
     const send = (preview: boolean) =>
       call("POST", apiPath("/api/products/stock-updates/files", { ...options, preview }), {
         body,
@@ -70,8 +76,14 @@ export function StockFilePage() {
           action={check}
           onChange={reset}
           inputs={(mapped) =>
-            kind && kind !== "COUNT" && (
-              <Identity key={kind} isSales={kind === "SALES"} hasReceipts={mapped.includes("receipt")} onInput={reset} />
+            kind &&
+            kind !== "COUNT" && (
+              <Identity
+                key={kind}
+                isSales={kind === "SALES"}
+                hasReceipts={mapped.includes("receipt")}
+                onInput={reset}
+              />
             )
           }
           staysOpen
@@ -139,7 +151,15 @@ function Identity({ isSales, hasReceipts, onInput }: IdentityProps) {
   return (
     <>
       {hasDay && (
-        <Field name="day" type="date" label={words.day} hint={words.dayHint} max={thisDay()} onInput={onInput} required />
+        <Field
+          name="day"
+          type="date"
+          label={words.day}
+          hint={words.dayHint}
+          max={thisDay()}
+          onInput={onInput}
+          required
+        />
       )}
       <Field
         name="reference"

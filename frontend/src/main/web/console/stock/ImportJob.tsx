@@ -40,7 +40,10 @@ export function ImportJob({ job, isOwn, onChange }: Props) {
     call("POST", apiPath(`/api/products/imports/jobs/{id}/${work}`, { id })).finally(onChange);
   return (
     <article class="stack import-job" aria-labelledby={titleId}>
-      <h3 id={titleId}>{job.fileName && `${job.fileName} · `}{deadline(job.startedAt)}</h3>
+      <h3 id={titleId}>
+        {job.fileName && `${job.fileName} · `}
+        {deadline(job.startedAt)}
+      </h3>
       <p role="status">{endedAt && summaryOf(job)}</p>
       {endedAt ? (
         <div class="row">

@@ -1,5 +1,4 @@
 package com.winemall.product;
-import java.time.Duration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -27,6 +26,7 @@ import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -442,7 +442,8 @@ class StockUpdateIT {
         count(9, Instant.parse("2025-03-01T12:00:00Z"));
         assertOnHand(7);
 
-        assertThat(outcomes(upload(day, file.formatted(1, 2, "later")))).isEqualTo("INVALID INVALID");
+        assertThat(outcomes(upload(day, file.formatted(1, 2, "later"))))
+                .isEqualTo("INVALID INVALID");
         assertOnHand(7);
         assertThat(outcomes(upload(day, file.formatted(4, 3, "2025-03-01T14:30Z"))))
                 .isEqualTo("SUPERSEDED RECORDED");
@@ -458,11 +459,13 @@ class StockUpdateIT {
     void a_cancelled_receipt_takes_no_stock() {
         var file = "SKU,Qty,Receipt,Status\n@,3,1,Closed\n@,6,2,Cancelled\n@,1,3,Training";
 
-        assertThat(rejection("kind=SALES", file)).contains("CANCELLED_ROWS", "skipRows=4:cancelled");
+        assertThat(rejection("kind=SALES", file))
+                .contains("CANCELLED_ROWS", "skipRows=4:cancelled");
         upload("kind=SALES&skipRows=4:cancelled,4:training", file);
 
         assertOnHand(7);
-        var preview = okBody(post("/files/columns", MediaType.APPLICATION_OCTET_STREAM, bytes(file)));
+        var preview =
+                okBody(post("/files/columns", MediaType.APPLICATION_OCTET_STREAM, bytes(file)));
         assertThat(preview.at("/columns/3/groups").findValuesAsString("skip"))
                 .containsExactly("false", "true", "true");
     }

@@ -39,7 +39,8 @@ public record ColumnChoice(
     /// @throws ProblemException `INVALID_REQUEST` if the text has another form
     Map<String, Integer> skippedGroups() {
         Map<String, Integer> groups = new LinkedHashMap<>();
-        for (var text : skipRows == null || skipRows.isEmpty() ? new String[0] : skipRows.split(",", -1)) {
+        for (var text :
+                skipRows == null || skipRows.isEmpty() ? new String[0] : skipRows.split(",", -1)) {
             var group = GROUP.matcher(text.strip());
             if (!group.matches()) {
                 throw ProblemException.invalid(

@@ -1,11 +1,11 @@
 package com.winemall.spreadsheets;
-import java.util.stream.Collectors;
 
 import java.sql.Timestamp;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -50,8 +50,8 @@ public class ColumnChoiceService {
     }
 
     /// @throws ProblemException `INVALID_REQUEST` if the choice does not fit the file, a required
-    ///   field has no column, letters of a chosen cell are lost, or it is open whether cancelled rows
-    ///   count
+    ///   field has no column, letters of a chosen cell are lost, or it is open whether cancelled
+    ///   rows count
     public MappedFile read(
             ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
         return map(layout, rows, choice).checked();
@@ -76,7 +76,8 @@ public class ColumnChoiceService {
     }
 
     private Map<String, Boolean> savedDecisions(MappedFile file) {
-        return jdbc.sql(
+        return jdbc
+                .sql(
                         "select unnest(string_to_array(columns, ',')) from column_choice where layout = :layout and titles_hash = :titles")
                 .param("layout", file.layout().name() + GROUPS)
                 .param("titles", TitledSheet.fingerprint(file.sheet().titles()))

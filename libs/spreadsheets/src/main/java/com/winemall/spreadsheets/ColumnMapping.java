@@ -38,11 +38,13 @@ public final class ColumnMapping {
                     layout,
                     sheet,
                     chosen(layout, sheet, choice.columns()),
-                    MappedFile.Origin.CHOSEN, choice);
+                    MappedFile.Origin.CHOSEN,
+                    choice);
         }
         var earlier = savedMappings.get(TitledSheet.fingerprint(titles));
         if (earlier == null) {
-            return new MappedFile(layout, sheet, guesser.columns(sheet), MappedFile.Origin.GUESSED, choice);
+            return new MappedFile(
+                    layout, sheet, guesser.columns(sheet), MappedFile.Origin.GUESSED, choice);
         }
         var columns = ColumnChoice.parse(earlier);
         // The choice may be from another version of the import, or name a column without a title.

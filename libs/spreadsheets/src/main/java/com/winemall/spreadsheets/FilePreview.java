@@ -1,7 +1,7 @@
 package com.winemall.spreadsheets;
-import java.util.Map;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,8 @@ public record FilePreview(
     private static final int EXAMPLE_LENGTH_MAX = 60;
 
     /// @param decisions whether the merchant has skipped a group before, by its ID
-    static FilePreview of(MappedFile file, List<SpreadsheetReader.Row> top, Map<String, Boolean> decisions) {
+    static FilePreview of(
+            MappedFile file, List<SpreadsheetReader.Row> top, Map<String, Boolean> decisions) {
         var sheet = file.sheet();
         return new FilePreview(
                 sheet.titles().number(),
@@ -34,7 +35,9 @@ public record FilePreview(
                 file.layout().fields().stream()
                         .map(it -> field(it, file.columns().get(it.name())))
                         .toList(),
-                IntStream.range(0, sheet.width()).mapToObj(it -> column(file, it, decisions)).toList(),
+                IntStream.range(0, sheet.width())
+                        .mapToObj(it -> column(file, it, decisions))
+                        .toList(),
                 top.stream()
                         .map(it ->
                                 new FileRow(it.number(), shortened(String.join(" · ", it.cells()))))
@@ -47,9 +50,16 @@ public record FilePreview(
 
     private static FileColumn column(MappedFile file, int column, Map<String, Boolean> decisions) {
         var sheet = file.sheet();
-        var groups = RowGroup.in(sheet, column).stream()
-                .map(it -> new FileRowGroup(it.id(), shortened(it.example()), it.hasAnyValue(), it.rows(), file.proposesToSkip(it, decisions)))
-                .toList();
+        var groups =
+                RowGroup.in(sheet, column).stream()
+                        .map(it ->
+                                new FileRowGroup(
+                                        it.id(),
+                                        shortened(it.example()),
+                                        it.hasAnyValue(),
+                                        it.rows(),
+                                        file.proposesToSkip(it, decisions)))
+                        .toList();
         var examples =
                 sheet.values(column)
                         .distinct()
@@ -79,7 +89,8 @@ public record FilePreview(
     /// @param examples the first distinct values
     /// @param groups the groups into which the column splits the rows; empty unless there are 2 to
     ///   8, or one may be cancelled
-    public record FileColumn(int number, String title, List<String> examples, List<FileRowGroup> groups) {}
+    public record FileColumn(
+            int number, String title, List<String> examples, List<FileRowGroup> groups) {}
 
     /// The rows of an uploaded file that have the same value in a column.
     ///

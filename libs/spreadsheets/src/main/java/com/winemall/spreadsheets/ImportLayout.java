@@ -10,7 +10,11 @@ import java.util.List;
 ///   character U+FFFD
 /// @param asksAboutCancelledRows whether a file with a group of rows that may be cancelled is
 ///   rejected without `skipRows`
-public record ImportLayout(String name, List<ImportField> fields, boolean rejectsLostLetters, boolean asksAboutCancelledRows) {
+public record ImportLayout(
+        String name,
+        List<ImportField> fields,
+        boolean rejectsLostLetters,
+        boolean asksAboutCancelledRows) {
 
     public static ImportLayout of(String name, ImportField... fields) {
         return new ImportLayout(name, List.of(fields), true, false);

@@ -1,6 +1,4 @@
 package com.winemall.spreadsheets;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
@@ -8,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.poi.ss.util.CellReference;
@@ -34,7 +34,11 @@ public final class MappedFile {
 
     /// @param columns the 0-based column index of each mapped field
     MappedFile(
-            ImportLayout layout, TitledSheet sheet, Map<String, Integer> columns, Origin origin, ColumnChoice choice) {
+            ImportLayout layout,
+            TitledSheet sheet,
+            Map<String, Integer> columns,
+            Origin origin,
+            ColumnChoice choice) {
         this.layout = layout;
         this.sheet = sheet;
         this.columns = columns;
@@ -43,9 +47,13 @@ public final class MappedFile {
         this.skippedGroups = choice.skippedGroups();
         if (skippedGroups.values().stream().anyMatch(it -> it >= sheet.width())) {
             throw ProblemException.invalid(
-                    "skipRows", "must not name a column after the file's last, which is " + sheet.width());
+                    "skipRows",
+                    "must not name a column after the file's last, which is " + sheet.width());
         }
-        var rows = sheet.body().stream().map(Row::new).collect(Collectors.partitioningBy(this::isSkipped));
+        var rows =
+                sheet.body().stream()
+                        .map(Row::new)
+                        .collect(Collectors.partitioningBy(this::isSkipped));
         this.kept = List.copyOf(rows.getOrDefault(false, List.of()));
         this.skipped = List.copyOf(rows.getOrDefault(true, List.of()));
     }
@@ -131,8 +139,8 @@ public final class MappedFile {
                 .toList();
     }
 
-    /// @throws ProblemException `INVALID_REQUEST` if a required field has no column, letters of
-    ///   a chosen cell are lost, or it is open whether cancelled rows count
+    /// @throws ProblemException `INVALID_REQUEST` if a required field has no column, letters of a
+    ///   chosen cell are lost, or it is open whether cancelled rows count
     MappedFile checked() {
         var missing =
                 layout.fields().stream()
@@ -186,7 +194,8 @@ public final class MappedFile {
         var decisions = new HashMap<>(earlier);
         groups().forEach(group -> {
             boolean isSkipped = proposesToSkip(group, earlier);
-            decisions.compute(group.id(), (_, _) -> isSkipped == isSkippedAtFirst(group) ? null : isSkipped);
+            decisions.compute(
+                    group.id(), (_, _) -> isSkipped == isSkippedAtFirst(group) ? null : isSkipped);
         });
         return decisions;
     }

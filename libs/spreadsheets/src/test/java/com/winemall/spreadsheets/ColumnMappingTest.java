@@ -1,11 +1,11 @@
 package com.winemall.spreadsheets;
-import java.nio.charset.Charset;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.starter.web.ProblemException;
+import java.nio.charset.Charset;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,8 +83,8 @@ class ColumnMappingTest {
                 "7|email:1"
             })
     void a_choice_that_does_not_fit_is_rejected(int titleRow, String columns) {
-        assertThatThrownBy(
-                        () -> read("a,b\nkim@example.com,1", new ColumnChoice(titleRow, columns, null)))
+        assertThatThrownBy(() ->
+                        read("a,b\nkim@example.com,1", new ColumnChoice(titleRow, columns, null)))
                 .isInstanceOf(ProblemException.class);
     }
 
@@ -119,7 +119,10 @@ class ColumnMappingTest {
         var cell = new String(bytes, Charset.forName("windows-1252"));
         var rows = SpreadsheetReader.read(("email,Qty\nkim@example.com," + cell).getBytes(UTF_8));
 
-        var row = ColumnMapping.read(LIST.checkingLostLettersByRow(), rows, ColumnChoice.NONE).rows().getFirst();
+        var row =
+                ColumnMapping.read(LIST.checkingLostLettersByRow(), rows, ColumnChoice.NONE)
+                        .rows()
+                        .getFirst();
 
         assertThat(row.fieldsWithLostLetters().contains("bottles")).isEqualTo(isGarbled);
     }

@@ -47,7 +47,8 @@ class RowGroupTest {
     void the_rows_of_a_chosen_group_are_left_out(String skipRows, String kept) {
         var file = map(file("Zustand", "ok/ABBRUCH//2026-01-04/a, b"), skipRows).checked();
 
-        assertThat(file.rows().stream().map(it -> "" + it.number())).containsExactly(kept.split(" "));
+        assertThat(file.rows().stream().map(it -> "" + it.number()))
+                .containsExactly(kept.split(" "));
         assertThat(file.rows().size() + file.skippedRows().size()).isEqualTo(5);
     }
 
@@ -85,7 +86,11 @@ class RowGroupTest {
     }
 
     private static String proposal(String file, Map<String, Boolean> decisions) {
-        return FilePreview.of(map(file, null), List.of(), decisions).columns().get(1).groups().stream()
+        return FilePreview.of(map(file, null), List.of(), decisions)
+                .columns()
+                .get(1)
+                .groups()
+                .stream()
                 .map(it -> it.id() + "×" + it.rows() + (it.skip() ? "!" : ""))
                 .collect(Collectors.joining(" "));
     }

@@ -30,39 +30,42 @@ final class TrackingFile {
     /// from it.
     static final ImportLayout LAYOUT =
             ImportLayout.of(
-                    "shipments",
-                    ImportField.required(
-                            ORDER,
-                            titles(
-                                    """
-                                    Full order ID, 전체 주문 ID, 고객주문번호, 쇼핑몰주문번호, 주문번호, 상품주문번호,
-                                    Order number, Order no, Order ID,
-                                    Sendungsreferenz, Kundenreferenz, Referenznummer, Bestellnummer, Referenz,
-                                    Shipment reference, Shipper reference, Shipper's reference, Customer reference,
-                                    ReferenceExpedition, Référence de l'expédition, Référence expéditeur, Référence commande,
-                                    Référence de commande, Numéro de commande, N° de commande, Reference, Commande, id\
-                                    """,
-                                    "ORDER_ID",
-                                    "ORDER_NUMBER")),
-                    ImportField.required(
-                            TRACKING_NUMBER,
-                            titles(
-                                    """
-                                    운송장번호, 송장번호, 등기번호, 운송장, Tracking no, Tracking,
-                                    Sendungsnummer, Paketnummer, Waybill number, Waybill, Air waybill, AWB, Shipment number,
-                                    NumeroColis, Numéro de colis, Numéro du colis, N° de colis, N° colis, Numéro de suivi\
-                                    """,
-                                    "TRACKING_NUMBER")),
-                    ImportField.optional(
-                            CARRIER,
-                            titles("택배사, 택배사명, Transporteur, Versanddienstleister", "CARRIER")),
-                    ImportField.optional(
-                            DELIVERED_ON,
-                            titles(
-                                    """
-                                    Delivered on, Date delivered, Actual delivery date, 배송완료일, 배송완료일시, 배달완료일,
-                                    Zustelldatum, Zugestellt am, Livré le, Date de livraison effective\
-                                    """))).askingAboutCancelledRows();
+                            "shipments",
+                            ImportField.required(
+                                    ORDER,
+                                    titles(
+                                            """
+                                            Full order ID, 전체 주문 ID, 고객주문번호, 쇼핑몰주문번호, 주문번호, 상품주문번호,
+                                            Order number, Order no, Order ID,
+                                            Sendungsreferenz, Kundenreferenz, Referenznummer, Bestellnummer, Referenz,
+                                            Shipment reference, Shipper reference, Shipper's reference, Customer reference,
+                                            ReferenceExpedition, Référence de l'expédition, Référence expéditeur, Référence commande,
+                                            Référence de commande, Numéro de commande, N° de commande, Reference, Commande, id\
+                                            """,
+                                            "ORDER_ID",
+                                            "ORDER_NUMBER")),
+                            ImportField.required(
+                                    TRACKING_NUMBER,
+                                    titles(
+                                            """
+                                            운송장번호, 송장번호, 등기번호, 운송장, Tracking no, Tracking,
+                                            Sendungsnummer, Paketnummer, Waybill number, Waybill, Air waybill, AWB, Shipment number,
+                                            NumeroColis, Numéro de colis, Numéro du colis, N° de colis, N° colis, Numéro de suivi\
+                                            """,
+                                            "TRACKING_NUMBER")),
+                            ImportField.optional(
+                                    CARRIER,
+                                    titles(
+                                            "택배사, 택배사명, Transporteur, Versanddienstleister",
+                                            "CARRIER")),
+                            ImportField.optional(
+                                    DELIVERED_ON,
+                                    titles(
+                                            """
+                                            Delivered on, Date delivered, Actual delivery date, 배송완료일, 배송완료일시, 배달완료일,
+                                            Zustelldatum, Zugestellt am, Livré le, Date de livraison effective\
+                                            """)))
+                    .askingAboutCancelledRows();
 
     /// A valid tracking number. It does not match `6.81235E+11`, which is what Excel turns a long
     /// number into.

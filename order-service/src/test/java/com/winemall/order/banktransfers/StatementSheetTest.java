@@ -374,7 +374,8 @@ class StatementSheetTest {
 
     @Test
     void a_skipped_group_is_no_money() {
-        var file = "Date;Description;Credit;Debit;Stage\n2027-01-05;A;5;;done\n2027-01-05;B;7;;held";
+        var file =
+                "Date;Description;Credit;Debit;Stage\n2027-01-05;A;5;;done\n2027-01-05;B;7;;held";
         var choice = new ColumnChoice(1, "date:1,remittance:2,amount:3,debit:4", "5:held");
 
         var statement = sheet("DE", file, choice, Map.of()).read();

@@ -120,8 +120,11 @@ class TrackingFileTest {
         var withoutVoid = new ColumnChoice(null, null, "3:void");
 
         assertThatThrownBy(() -> read(file, "CJ")).isInstanceOf(ProblemException.class);
-        var mapped = ColumnMapping.read(TrackingFile.LAYOUT, SpreadsheetReader.read(file), withoutVoid);
-        assertThat(TrackingFile.parcels(mapped, "CJ")).extracting(Row::trackingNumber).containsExactly("2");
+        var mapped =
+                ColumnMapping.read(TrackingFile.LAYOUT, SpreadsheetReader.read(file), withoutVoid);
+        assertThat(TrackingFile.parcels(mapped, "CJ"))
+                .extracting(Row::trackingNumber)
+                .containsExactly("2");
     }
 
     private static List<Row> read(byte[] file, String carrier) {

@@ -1,5 +1,4 @@
 package com.winemall.product.imports;
-import org.jspecify.annotations.Nullable;
 
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
@@ -26,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -120,7 +120,10 @@ class BackgroundImportJob implements PollingJob {
     /// Call [#lockIfIdle] first.
     @Transactional(propagation = Propagation.MANDATORY)
     public ImportJob add(
-            List<PlannedRow> planned, Map<ProductId, List<String>> addresses, boolean asDrafts, @Nullable String fileName) {
+            List<PlannedRow> planned,
+            Map<ProductId, List<String>> addresses,
+            boolean asDrafts,
+            @Nullable String fileName) {
         jdbc.sql(
                         """
                         delete from product_import
@@ -141,7 +144,7 @@ class BackgroundImportJob implements PollingJob {
                 .param("id", id)
                 .param("status", (steps.isEmpty() ? Status.DONE : Status.RUNNING).name())
                 .param("asDrafts", asDrafts)
-.param("fileName", fileName)
+                .param("fileName", fileName)
                 .param("waiting", steps.size())
                 .param("unchanged", PlannedRow.count(planned, Outcome.UNCHANGED))
                 .param("skipped", PlannedRow.count(planned, Outcome.SKIPPED))

@@ -1,5 +1,4 @@
 package com.winemall.product.imports;
-import org.jspecify.annotations.Nullable;
 
 import com.winemall.product.ProductProblem;
 import com.winemall.product.imports.columns.WineListLayout;
@@ -28,6 +27,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -160,7 +160,8 @@ class ImportController {
     /// @param answers the answers to import questions, as `id:value,id:value`
     /// @param asDrafts whether to hold new products as drafts instead of publishing them; counted
     ///   in `drafts`
-    /// @param fileName the name by which the list of imports shows this one, of up to 255 characters
+    /// @param fileName the name by which the list of imports shows this one, of up to 255
+    ///   characters
     /// @param guided whether to keep rows with missing fields as drafts and ask additional
     ///   questions
     @Operation(
@@ -350,7 +351,15 @@ class ImportController {
     /// A misspelt `priceFactor` or `forSale` would put wines on sale at the wrong price.
     private static void requireKnownParameters(HttpServletRequest request) {
         var options = Stream.of(ImportOptions.class.getRecordComponents()).map(it -> it.getName());
-        var others = Stream.of("titleRow", "columns", "skipRows", "answers", "asDrafts", "fileName", "guided");
+        var others =
+                Stream.of(
+                        "titleRow",
+                        "columns",
+                        "skipRows",
+                        "answers",
+                        "asDrafts",
+                        "fileName",
+                        "guided");
         KnownParameters.require(request, Stream.concat(others, options).toArray(String[]::new));
     }
 

@@ -1,5 +1,4 @@
 package com.winemall.product.imports;
-import org.jspecify.annotations.Nullable;
 
 import com.winemall.product.ProductProblem;
 import com.winemall.product.imports.columns.WineList;
@@ -15,6 +14,7 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;

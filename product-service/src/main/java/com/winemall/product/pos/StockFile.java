@@ -1,7 +1,5 @@
 package com.winemall.product.pos;
 
-import static java.util.stream.Collectors.joining;
-
 import com.winemall.product.pos.UnreadableCell.Cause;
 import com.winemall.spreadsheets.DateReader;
 import com.winemall.spreadsheets.ImportField;
@@ -9,11 +7,9 @@ import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
 import com.winemall.spreadsheets.NumberReader;
 import com.winemall.spreadsheets.TimeReader;
-import com.winemall.starter.secret.Sha256;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,44 +18,46 @@ final class StockFile {
 
     static final ImportLayout LAYOUT =
             ImportLayout.of(
-                    "stock",
-                    ImportField.optional(
-                            "sku",
-                            "Variant SKU",
-                            "Item number",
-                            "Item code",
-                            "Product code",
-                            "상품코드",
-                            "품목코드",
-                            "Code article",
-                            "Artikelnummer"),
-                    ImportField.optional("barcode", "EAN", "UPC", "GTIN", "바코드", "Code-barres"),
-                    ImportField.required(
-                            "quantity",
-                            "Qty",
-                            "Count",
-                            "Counted",
-                            "Difference",
-                            "Sold",
-                            "On hand",
-                            "Stock",
-                            "수량",
-                            "판매수량",
-                            "실사수량",
-                            "재고수량",
-                            "현재고",
-                            "재고",
-                            "Quantité",
-                            "Bestand"),
-                    ImportField.optional(
-                            "receipt",
-                            "Receipt number",
-                            "Transaction ID",
-                            "영수증번호",
-                            "거래번호",
-                            "Ticket"),
-                    ImportField.optional("time", "Sold at", "Timestamp", "판매일시", "거래일시"),
-                    ImportField.optional("date", "Datum", "판매일자", "거래일자", "날짜")).askingAboutCancelledRows();
+                            "stock",
+                            ImportField.optional(
+                                    "sku",
+                                    "Variant SKU",
+                                    "Item number",
+                                    "Item code",
+                                    "Product code",
+                                    "상품코드",
+                                    "품목코드",
+                                    "Code article",
+                                    "Artikelnummer"),
+                            ImportField.optional(
+                                    "barcode", "EAN", "UPC", "GTIN", "바코드", "Code-barres"),
+                            ImportField.required(
+                                    "quantity",
+                                    "Qty",
+                                    "Count",
+                                    "Counted",
+                                    "Difference",
+                                    "Sold",
+                                    "On hand",
+                                    "Stock",
+                                    "수량",
+                                    "판매수량",
+                                    "실사수량",
+                                    "재고수량",
+                                    "현재고",
+                                    "재고",
+                                    "Quantité",
+                                    "Bestand"),
+                            ImportField.optional(
+                                    "receipt",
+                                    "Receipt number",
+                                    "Transaction ID",
+                                    "영수증번호",
+                                    "거래번호",
+                                    "Ticket"),
+                            ImportField.optional("time", "Sold at", "Timestamp", "판매일시", "거래일시"),
+                            ImportField.optional("date", "Datum", "판매일자", "거래일자", "날짜"))
+                    .askingAboutCancelledRows();
 
     static final int REFERENCE_MAX = 100;
 
@@ -109,7 +107,8 @@ final class StockFile {
                                 dates.isAmbiguous(written) ? Cause.AMBIGUOUS_DATE : Cause.TIME,
                                 written);
             }
-            var ofRow = (receipt.isEmpty() ? reference : receipt) + time.map(it -> " " + it).orElse("");
+            var ofRow =
+                    (receipt.isEmpty() ? reference : receipt) + time.map(it -> " " + it).orElse("");
             lines.add(line(row, sign, ofRow, time.orElse(at), unreadable));
         }
         return lines;

@@ -1,5 +1,4 @@
 package com.winemall.product.pos;
-import java.util.UUID;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.booleans;
 import static com.winemall.starter.database.jdbc.SqlArrays.ints;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 

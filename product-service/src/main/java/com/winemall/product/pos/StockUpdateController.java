@@ -1,14 +1,11 @@
 package com.winemall.product.pos;
-import com.winemall.spreadsheets.MappedFile;
-import java.util.Collections;
-import java.time.LocalTime;
-import java.time.LocalDate;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.spreadsheets.FilePreview;
+import com.winemall.spreadsheets.MappedFile;
 import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.KnownParameters;
@@ -25,8 +22,11 @@ import jakarta.validation.constraints.Size;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -105,8 +105,8 @@ class StockUpdateController {
 
     /// @param kind the meaning of the quantities: units sold (`SALES`), signed adjustments
     ///   (`DIFFERENCES`), units received (`DELIVERIES`) or a stocktake (`COUNT`)
-    /// @param at the time of the count, or of rows without their own time; by default now, or the end
-    ///   of `day`
+    /// @param at the time of the count, or of rows without their own time; by default now, or the
+    ///   end of `day`
     /// @param day the sales day of rows without a receipt number. The file replaces an earlier one
     ///   with the same `day` and `reference`. Only for `SALES` and `DIFFERENCES`
     /// @param reference the deduplication reference for rows without a receipt number, which need
@@ -132,7 +132,15 @@ class StockUpdateController {
             @RequestParam(defaultValue = "false") boolean preview,
             @RequestBody byte[] file) {
         KnownParameters.require(
-                request, "titleRow", "columns", "skipRows", "kind", "at", "day", "reference", "preview");
+                request,
+                "titleRow",
+                "columns",
+                "skipRows",
+                "kind",
+                "at",
+                "day",
+                "reference",
+                "preview");
         var meaning =
                 switch (kind) {
                     case SALES, DIFFERENCES -> UpdateKind.DIFFERENCES;
@@ -162,7 +170,8 @@ class StockUpdateController {
                                 time,
                                 now,
                                 region.country());
-        var result = updating.handle(new UpdateStock(meaning, lines, caller.name(), preview, salesDay));
+        var result =
+                updating.handle(new UpdateStock(meaning, lines, caller.name(), preview, salesDay));
         if (!preview) {
             choices.save(mapped);
         }
@@ -173,7 +182,11 @@ class StockUpdateController {
     ///
     /// @return null if the receipts, the reference or the time of a count identify all rows
     private static @Nullable SalesDay salesDay(
-            MappedFile file, UpdateKind kind, @Nullable LocalDate day, String reference, LocalDate today) {
+            MappedFile file,
+            UpdateKind kind,
+            @Nullable LocalDate day,
+            String reference,
+            LocalDate today) {
         if (day != null && kind != UpdateKind.DIFFERENCES) {
             throw ProblemException.invalid("day", "is only for SALES and DIFFERENCES");
         }
@@ -189,9 +202,11 @@ class StockUpdateController {
         }
         if (day == null && reference.isEmpty()) {
             throw kind == UpdateKind.DELIVERIES
-                    ? ProblemException.invalid("reference", "is required for rows without a receipt number")
+                    ? ProblemException.invalid(
+                            "reference", "is required for rows without a receipt number")
                     : ProblemException.invalid(
-                            "day", "is required for rows without a receipt number, unless they have a reference");
+                            "day",
+                            "is required for rows without a receipt number, unless they have a reference");
         }
         return day == null ? null : new SalesDay(day, reference.strip());
     }

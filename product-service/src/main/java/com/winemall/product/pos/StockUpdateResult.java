@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// @param wines the products whose stock changes
 /// @param replacesFile whether a file with the same `day` and `reference` was imported before, so
 ///   that only the differences count
-record StockUpdateResult(List<StockLineResult> lines, List<WineStockChange> wines, boolean replacesFile) {
+record StockUpdateResult(
+        List<StockLineResult> lines, List<WineStockChange> wines, boolean replacesFile) {
 
     /// The result of one stock update line.
     ///

@@ -1,5 +1,4 @@
 package com.winemall.product.pos;
-import java.util.stream.Stream;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
@@ -28,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -73,8 +73,13 @@ class UpdateStockHandler {
                         .toList();
         var wines =
                 reports.winesWith(
-                        Stream.concat(update.lines().stream().map(UpdateLine::wine), ofEarlierFile.stream()).toList());
-        var result = new StockUpdateResult(new ArrayList<>(), new ArrayList<>(), !ofEarlierFile.isEmpty());
+                        Stream.concat(
+                                        update.lines().stream().map(UpdateLine::wine),
+                                        ofEarlierFile.stream())
+                                .toList());
+        var result =
+                new StockUpdateResult(
+                        new ArrayList<>(), new ArrayList<>(), !ofEarlierFile.isEmpty());
         Map<Candidate, List<UpdateLine>> byWine = new LinkedHashMap<>();
         for (var line : update.lines()) {
             switch (wines.find(line.wine(), update.kind())) {
@@ -139,9 +144,16 @@ class UpdateStockHandler {
         if (day != null) {
             var ofDay = byReference(lines.stream().filter(day::has));
             var correction =
-                    SalesDay.correction(ofDay, reports.totals(wine.id(), day), countedAt, wineUpdate.now());
-            correction.outcomes().forEach((reference, outcome) ->
-                    addResults(result, ofDay.getOrDefault(reference, List.of()), outcome, wine.id()));
+                    SalesDay.correction(
+                            ofDay, reports.totals(wine.id(), day), countedAt, wineUpdate.now());
+            correction
+                    .outcomes()
+                    .forEach((reference, outcome) ->
+                            addResults(
+                                    result,
+                                    ofDay.getOrDefault(reference, List.of()),
+                                    outcome,
+                                    wine.id()));
             newReports.addAll(correction.differences());
         }
         if (!newReports.isEmpty()) {

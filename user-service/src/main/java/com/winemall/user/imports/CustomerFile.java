@@ -162,7 +162,9 @@ final class CustomerFile {
                 var email = new EmailAddress(cells.get("email"));
                 var optedOutAt = optedOutAt(cells, answers(cells, file.has("consent")), dates);
                 byAddress.merge(
-                        email.key(), CustomerRow.skipped(cells.number(), email, optedOutAt), CustomerRow::and);
+                        email.key(),
+                        CustomerRow.skipped(cells.number(), email, optedOutAt),
+                        CustomerRow::and);
             }
         }
         return List.copyOf(byAddress.values());
@@ -221,7 +223,8 @@ final class CustomerFile {
                 agrees && !hasDate ? statement : null,
                 optedOutAt,
                 hasUnknownAnswer,
-                others.stream().anyMatch(it -> isInactive(it, cells)), false);
+                others.stream().anyMatch(it -> isInactive(it, cells)),
+                false);
     }
 
     /// An opt-out under a title that we do not know counts as an unknown answer, which the preview

@@ -38,7 +38,18 @@ record CustomerRow(
 
     static CustomerRow skipped(int number, EmailAddress email, @Nullable Instant optedOutAt) {
         return new CustomerRow(
-                number, email, null, null, List.of(), "", null, null, optedOutAt, false, false, true);
+                number,
+                email,
+                null,
+                null,
+                List.of(),
+                "",
+                null,
+                null,
+                optedOutAt,
+                false,
+                false,
+                true);
     }
 
     boolean optsOut() {
@@ -67,6 +78,7 @@ record CustomerRow(
                 mayAgree ? consenting.statement : null,
                 optOut,
                 isUnknown,
-                isInactive || later.isInactive, isSkipped && later.isSkipped);
+                isInactive || later.isInactive,
+                isSkipped && later.isSkipped);
     }
 }

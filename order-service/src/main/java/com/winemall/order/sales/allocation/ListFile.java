@@ -1,5 +1,4 @@
 package com.winemall.order.sales.allocation;
-import java.util.stream.Collectors;
 
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.spreadsheets.ImportField;
@@ -12,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -102,10 +102,15 @@ final class ListFile {
                 wines.size() > 1
                         && table.fingerprint().isEmpty()
                         && wines.stream().noneMatch(table::has);
-        var skipped = table.skippedRows().stream().map(MappedFile.Row::number).collect(Collectors.toSet());
+        var skipped =
+                table.skippedRows().stream()
+                        .map(MappedFile.Row::number)
+                        .collect(Collectors.toSet());
         var rows =
                 isInOrder
-                        ? pasted.stream().filter(it -> !skipped.contains(it.number())).map(this::inOrder)
+                        ? pasted.stream()
+                                .filter(it -> !skipped.contains(it.number()))
+                                .map(this::inOrder)
                         : table.allRows().stream().map(it -> mapped(it, table));
         return Stream.concat(rows, file.stream().filter(ListFile::isTyped).map(this::parseTypedRow))
                 .sorted(Comparator.comparingInt(Row::number))

@@ -123,7 +123,8 @@ class ListFileTest {
     void a_skipped_group_gets_no_share() {
         var list = "kim@example.com,1,2,member\nlee@example.com,3,4,left";
 
-        assertThat(ofTwoWines(list, new ColumnChoice(null, null, "4:left"))).containsExactly(List.of(1, 2));
+        assertThat(ofTwoWines(list, new ColumnChoice(null, null, "4:left")))
+                .containsExactly(List.of(1, 2));
     }
 
     private static List<List<Integer>> ofTwoWines(String list) {

@@ -110,7 +110,8 @@ public final class PlannedLists {
             String columns) {
         var sheet = WineListReader.sheet(file);
         var mapped =
-                ColumnMapping.read(WineListLayout.LAYOUT, sheet, new ColumnChoice(null, columns, null));
+                ColumnMapping.read(
+                        WineListLayout.LAYOUT, sheet, new ColumnChoice(null, columns, null));
         return new WineList(
                 mapped, options, mode, questionResolver, currency, BigDecimal.valueOf(20), 2026);
     }
