@@ -67,7 +67,7 @@ class UpdateStockHandler {
 
     StockUpdateResult handle(UpdateStock update) {
         var ofEarlierFile =
-                Stream.ofNullable(update.day())
+                Optional.ofNullable(update.day()).stream()
                         .flatMap(it -> reports.winesOf(it).stream())
                         .map(it -> new WineNumber(it, "", ""))
                         .toList();
