@@ -103,6 +103,7 @@ class DiscountPagesIT extends ConsoleTest {
         page.locator("[name=place][value='" + PICKUP.get("storeId") + "']").check();
         page.getByLabel("old enough to buy alcohol").check();
         button("Order and pay 260,000 won").click();
+        assertThat(heading("Test payment")).isVisible();
         button("Pay").click();
         assertThat(heading("Thank you! Your order is confirmed")).isVisible();
         var id = idInAddress();
