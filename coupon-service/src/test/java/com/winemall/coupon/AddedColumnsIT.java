@@ -3,6 +3,8 @@ package com.winemall.coupon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CommandId;
+import com.winemall.contracts.PromoCodeTerms;
+import com.winemall.contracts.WineSelection;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.reply.CouponReply.CouponRedeemed;
 import com.winemall.coupon.redemption.CouponCommandHandler;
@@ -41,7 +43,13 @@ class AddedColumnsIT {
                     assertThat(handler.handle(List.of(redeem)))
                             .containsExactly(
                                     new CouponRedeemed(
-                                            redeem.commandId(), order, 1_000, null, null));
+                                            redeem.commandId(),
+                                            order,
+                                            1_000,
+                                            null,
+                                            null,
+                                            new PromoCodeTerms(
+                                                    100, 1_000L, WineSelection.ALL, false)));
                     handler.handle(
                             List.of(
                                     new ReturnCoupon(

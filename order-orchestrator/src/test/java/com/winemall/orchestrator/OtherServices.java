@@ -282,7 +282,12 @@ public final class OtherServices implements AutoCloseable {
 
     public static CouponRedeemed redeemed(OrderPlaced order, long discount) {
         return new CouponRedeemed(
-                command(order, "apply-coupon", "forward"), order.orderId(), discount, null, null);
+                command(order, "apply-coupon", "forward"),
+                order.orderId(),
+                discount,
+                null,
+                null,
+                null);
     }
 
     public static CouponRejected couponRejected(OrderPlaced order, PromoCodeProblem problem) {

@@ -1,7 +1,10 @@
 package com.winemall.coupon.campaign;
 
+import com.winemall.contracts.PromoCodeTerms;
+import com.winemall.contracts.WineSelection;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A coupon's discount.
@@ -13,18 +16,12 @@ import org.jspecify.annotations.Nullable;
 public record Discount(
         @NotNull Kind type, @NotNull @Min(1) Long value, @Min(1) @Nullable Long max) {
 
-    /// @return from 0 to the subtotal, in minor units
-    public long on(long subtotal) {
-        if (subtotal < 0) {
-            throw new IllegalArgumentException("negative subtotal: " + subtotal);
-        }
+    public PromoCodeTerms on(EligibleLines lines) {
+        var wines = Objects.requireNonNullElse(lines.wines(), WineSelection.ALL);
         return switch (type) {
-            case AMOUNT -> Math.min(value, subtotal);
-            case PERCENT -> {
-                // subtotal * value / 100 could overflow.
-                long share = subtotal / 100 * value + subtotal % 100 * value / 100;
-                yield max == null ? share : Math.min(max, share);
-            }
+            case AMOUNT -> new PromoCodeTerms(100, value, wines, lines.fullPriceOnly());
+            case PERCENT ->
+                    new PromoCodeTerms(Math.toIntExact(value), max, wines, lines.fullPriceOnly());
         };
     }
 

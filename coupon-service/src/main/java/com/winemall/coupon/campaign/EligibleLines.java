@@ -1,8 +1,6 @@
 package com.winemall.coupon.campaign;
 
 import com.winemall.contracts.WineSelection;
-import com.winemall.contracts.coupon.CouponCommand.DiscountableLine;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The order lines to which a promo code applies.
@@ -15,12 +13,5 @@ public record EligibleLines(@Nullable WineSelection wines, boolean fullPriceOnly
 
     public boolean isLimited() {
         return wines != null || fullPriceOnly;
-    }
-
-    public List<DiscountableLine> among(List<DiscountableLine> lines) {
-        return lines.stream()
-                .filter(line -> line.fullPrice() || !fullPriceOnly)
-                .filter(line -> wines == null || wines.includes(line.productId(), line.type()))
-                .toList();
     }
 }

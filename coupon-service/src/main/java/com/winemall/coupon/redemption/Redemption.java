@@ -5,6 +5,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.PromoCodeProblem;
+import com.winemall.contracts.PromoCodeTerms;
 import com.winemall.coupon.code.NormalizedCode;
 import java.time.Instant;
 import java.util.List;
@@ -47,7 +48,12 @@ public record Redemption(OrderId orderId, @Nullable NormalizedCode code, State s
 
         /// @param discount the discount, in minor units
         /// @param use the use of a discount code, or null for a customer's own coupon
-        record Redeemed(long discount, Instant since, @Nullable DiscountCodeUse use)
+        /// @param terms the terms that gave the discount; null if they were not recorded
+        record Redeemed(
+                long discount,
+                Instant since,
+                @Nullable DiscountCodeUse use,
+                @Nullable PromoCodeTerms terms)
                 implements State {}
 
         /// The coupon was rejected. The rejection is final for this order.

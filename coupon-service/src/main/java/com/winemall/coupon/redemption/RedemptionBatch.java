@@ -110,13 +110,14 @@ public final class RedemptionBatch {
             put(redemption);
         }
         return switch (redemption.state()) {
-            case State.Redeemed(long discount, _, var use) ->
+            case State.Redeemed(long discount, _, var use, var terms) ->
                     new CouponRedeemed(
                             command.commandId(),
                             command.orderId(),
                             discount,
                             minimumOf(command, use),
-                            use == null ? null : use.eligibleProductIds());
+                            use == null ? null : use.eligibleProductIds(),
+                            terms);
             case State.Rejected(var problem) -> rejected(command, problem);
             // The order ended before this command arrived.
             case State.Returned _ -> rejected(command, PromoCodeProblem.EXPIRED);
@@ -145,13 +146,17 @@ public final class RedemptionBatch {
             return new State.Rejected(PromoCodeProblem.BELOW_MINIMUM);
         }
         var eligible = usage == null ? EligibleLines.ALL : usage.code().eligibleLines();
-        var lines = eligible.among(command.lines());
+        var applied = terms.discount().on(eligible);
+        var lines =
+                command.lines().stream()
+                        .filter(it -> applied.appliesTo(it.productId(), it.type(), it.fullPrice()))
+                        .toList();
         if (eligible.isLimited() && lines.isEmpty()) {
             return new State.Rejected(PromoCodeProblem.NO_ELIGIBLE_WINE);
         }
         long amount = lines.stream().mapToLong(DiscountableLine::amount).sum();
         var use = usage == null ? null : takeUse(usage, command, lines);
-        return new State.Redeemed(terms.discount().on(amount), now, use);
+        return new State.Redeemed(applied.discountOn(amount), now, use, applied);
     }
 
     private static DiscountCodeUse takeUse(

@@ -3,6 +3,7 @@ package com.winemall.coupon.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.winemall.contracts.PromoCodeTerms;
 import java.math.BigInteger;
 import java.util.Random;
 import java.util.stream.LongStream;
@@ -25,7 +26,7 @@ class DiscountTest {
         "9223372036854775807, 50, 50"
     })
     void an_amount_is_limited_by_the_subtotal(long amount, long subtotal, long discount) {
-        assertThat(amountOff(amount).on(subtotal)).isEqualTo(discount);
+        assertThat(amountOff(amount).discountOn(subtotal)).isEqualTo(discount);
     }
 
     @ParameterizedTest
@@ -48,7 +49,7 @@ class DiscountTest {
     })
     void a_percentage_is_rounded_down_and_limited_by_its_maximum(
             long percent, Long max, long subtotal, long discount) {
-        assertThat(percentOff(percent, max).on(subtotal)).isEqualTo(discount);
+        assertThat(percentOff(percent, max).discountOn(subtotal)).isEqualTo(discount);
     }
 
     @Test
@@ -61,7 +62,7 @@ class DiscountTest {
                                         .multiply(BigInteger.valueOf(percent))
                                         .divide(BigInteger.valueOf(100));
 
-                        long discount = percentOff(percent, null).on(subtotal);
+                        long discount = percentOff(percent, null).discountOn(subtotal);
 
                         assertThat(discount)
                                 .as("%d %% of %d (seed %d)", percent, subtotal, SEED)
@@ -77,24 +78,24 @@ class DiscountTest {
                 .forEach(subtotal -> {
                     long some = random.nextLong(1, 1L << random.nextInt(1, 62));
                     var discounts =
-                            new Discount[] {
+                            new PromoCodeTerms[] {
                                 amountOff(some),
                                 percentOff(random.nextInt(1, 101), null),
                                 percentOff(random.nextInt(1, 101), some)
                             };
                     for (var discount : discounts) {
-                        assertThat(discount.on(subtotal))
+                        assertThat(discount.discountOn(subtotal))
                                 .as("%s of %d (seed %d)", discount, subtotal, SEED)
                                 .isBetween(0L, subtotal)
-                                .isGreaterThanOrEqualTo(discount.on(subtotal / 2));
+                                .isGreaterThanOrEqualTo(discount.discountOn(subtotal / 2));
                     }
                 });
     }
 
     @Test
     void a_negative_subtotal_is_rejected() {
-        assertThatIllegalArgumentException().isThrownBy(() -> amountOff(1).on(-1));
-        assertThatIllegalArgumentException().isThrownBy(() -> percentOff(1, null).on(-1));
+        assertThatIllegalArgumentException().isThrownBy(() -> amountOff(1).discountOn(-1));
+        assertThatIllegalArgumentException().isThrownBy(() -> percentOff(1, null).discountOn(-1));
     }
 
     /// Small ones, large ones, and those beside powers of two and multiples of a hundred.
@@ -108,11 +109,11 @@ class DiscountTest {
                         .limit(1_000));
     }
 
-    private static Discount amountOff(long amount) {
-        return new Discount(Discount.Kind.AMOUNT, amount, null);
+    private static PromoCodeTerms amountOff(long amount) {
+        return new Discount(Discount.Kind.AMOUNT, amount, null).on(EligibleLines.ALL);
     }
 
-    private static Discount percentOff(long percent, @Nullable Long max) {
-        return new Discount(Discount.Kind.PERCENT, percent, max);
+    private static PromoCodeTerms percentOff(long percent, @Nullable Long max) {
+        return new Discount(Discount.Kind.PERCENT, percent, max).on(EligibleLines.ALL);
     }
 }

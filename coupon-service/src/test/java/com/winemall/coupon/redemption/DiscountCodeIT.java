@@ -7,6 +7,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.PromoCodeProblem;
+import com.winemall.contracts.PromoCodeTerms;
 import com.winemall.contracts.WineSelection;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
@@ -43,6 +44,8 @@ class DiscountCodeIT {
 
     private static final String PATH = "/api/discount-codes";
     private static final CommandId COMMAND = new CommandId("command");
+    private static final PromoCodeTerms TEN_PERCENT =
+            new PromoCodeTerms(10, null, WineSelection.ALL, false);
     private static final Duration ATTEMPT_WINDOW = Duration.ofMinutes(10);
 
     private final String code = "WELCOME" + Integer.toUnsignedString(UUID.randomUUID().hashCode());
@@ -86,7 +89,9 @@ class DiscountCodeIT {
                                 .formatted(code));
         assertRejected(order(anna, code, 4_999), PromoCodeProblem.BELOW_MINIMUM);
         assertThat(handle(order))
-                .isEqualTo(new CouponRedeemed(COMMAND, order.orderId(), 500, 5_000L, null));
+                .isEqualTo(
+                        new CouponRedeemed(
+                                COMMAND, order.orderId(), 500, 5_000L, null, TEN_PERCENT));
         assertThat(quote(mall.api().as(anna), code).problem())
                 .isEqualTo("409 DISCOUNT_CODE_ALREADY_USED");
         assertThat(quote(mall.api().as(mall.aCustomer()), code).status()).isEqualTo(200);
@@ -286,7 +291,12 @@ class DiscountCodeIT {
                 });
         var reply =
                 new CouponRedeemed(
-                        COMMAND, order.orderId(), 270, null, List.of(Lines.RED, Lines.WHITE));
+                        COMMAND,
+                        order.orderId(),
+                        270,
+                        null,
+                        List.of(Lines.RED, Lines.WHITE),
+                        new PromoCodeTerms(10, null, wines, true));
         assertThat(handle(order)).isEqualTo(reply);
         assertThat(handle(order)).as("the duplicate").isEqualTo(reply);
         assertThat(handle(returnCoupon(order.orderId()))).isInstanceOf(CouponReturned.class);
@@ -306,7 +316,8 @@ class DiscountCodeIT {
         var order = mixedOrder();
 
         assertThat(handle(order))
-                .isEqualTo(new CouponRedeemed(COMMAND, order.orderId(), 670, null, null));
+                .isEqualTo(
+                        new CouponRedeemed(COMMAND, order.orderId(), 670, null, null, TEN_PERCENT));
     }
 
     @Test

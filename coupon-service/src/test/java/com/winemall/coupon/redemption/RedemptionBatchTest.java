@@ -8,6 +8,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.PromoCodeProblem;
+import com.winemall.contracts.PromoCodeTerms;
 import com.winemall.contracts.WineSelection;
 import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
@@ -40,6 +41,8 @@ class RedemptionBatchTest {
     private static final Instant NOW = Instant.parse("2026-05-17T00:00:00Z");
     private static final Validity OPEN = new Validity(null, NOW.plusSeconds(60));
     private static final NormalizedCode CODE = new NormalizedCode("01AB34CD56EF78GH");
+    private static final PromoCodeTerms TERMS =
+            new PromoCodeTerms(100, 1_000L, WineSelection.ALL, false);
     private static final CustomerId ANNA = new CustomerId(new UUID(1, 1));
     private static final CustomerId BEN = new CustomerId(new UUID(1, 2));
     private static final OrderId ORDER = new OrderId(new UUID(2, 1));
@@ -53,7 +56,8 @@ class RedemptionBatchTest {
 
         assertThat(reply).isEqualTo(redeemed(ORDER, "c1", 1_000));
         assertThat(batch.changed())
-                .containsExactly(new Redemption(ORDER, CODE, new State.Redeemed(1_000, NOW, null)));
+                .containsExactly(
+                        new Redemption(ORDER, CODE, new State.Redeemed(1_000, NOW, null, TERMS)));
     }
 
     @Test
@@ -71,7 +75,7 @@ class RedemptionBatchTest {
 
     @Test
     void a_duplicate_command_gets_the_stored_reply() {
-        var redemption = new Redemption(ORDER, CODE, new State.Redeemed(777, NOW, null));
+        var redemption = new Redemption(ORDER, CODE, new State.Redeemed(777, NOW, null, TERMS));
         var rejection =
                 new Redemption(
                         OTHER_ORDER, CODE, new State.Rejected(PromoCodeProblem.BELOW_MINIMUM));
@@ -115,8 +119,9 @@ class RedemptionBatchTest {
                         new Redemption(
                                 ORDER,
                                 CODE,
-                                new State.Returned(new State.Redeemed(1_000, NOW, null))),
-                        new Redemption(OTHER_ORDER, CODE, new State.Redeemed(1_000, NOW, null)));
+                                new State.Returned(new State.Redeemed(1_000, NOW, null, TERMS))),
+                        new Redemption(
+                                OTHER_ORDER, CODE, new State.Redeemed(1_000, NOW, null, TERMS)));
     }
 
     @Test
@@ -198,7 +203,9 @@ class RedemptionBatchTest {
                         List.of(),
                         List.of(
                                 new Redemption(
-                                        OTHER_ORDER, CODE, new State.Redeemed(1, NOW, null))));
+                                        OTHER_ORDER,
+                                        CODE,
+                                        new State.Redeemed(1, NOW, null, TERMS))));
         batch.limitAttempts(Map.of(BEN, 1));
 
         var reply = batch.handle(redeem(ORDER, "c1", BEN, 5_000));
@@ -290,7 +297,8 @@ class RedemptionBatchTest {
         assertThat(batchOf(coupon).handle(redeem(ORDER, "c1", ANNA, 2_999)))
                 .isEqualTo(rejected(ORDER, "c1", PromoCodeProblem.BELOW_MINIMUM));
         assertThat(batchOf(coupon).handle(redeem(ORDER, "c1", ANNA, 3_000)))
-                .isEqualTo(new CouponRedeemed(new CommandId("c1"), ORDER, 1_000, 3_000L, null));
+                .isEqualTo(
+                        new CouponRedeemed(new CommandId("c1"), ORDER, 1_000, 3_000L, null, TERMS));
     }
 
     @Test
@@ -356,7 +364,12 @@ class RedemptionBatchTest {
         assertThat(batchOf(new AssignedCoupon(CODE, ANNA, terms)).handle(redeemMixed(ORDER)))
                 .isEqualTo(
                         new CouponRedeemed(
-                                new CommandId("c"), ORDER, 670, Lines.MIXED_LIST_PRICE, null));
+                                new CommandId("c"),
+                                ORDER,
+                                670,
+                                Lines.MIXED_LIST_PRICE,
+                                null,
+                                new PromoCodeTerms(10, null, WineSelection.ALL, false)));
     }
 
     @Test
@@ -366,7 +379,12 @@ class RedemptionBatchTest {
         assertThat(batchWithDiscountCode(whites, 1, Map.of(ANNA, 1)).handle(redeemMixed(ORDER)))
                 .isEqualTo(
                         new CouponRedeemed(
-                                new CommandId("c"), ORDER, 700, null, List.of(Lines.WHITE)));
+                                new CommandId("c"),
+                                ORDER,
+                                700,
+                                null,
+                                List.of(Lines.WHITE),
+                                new PromoCodeTerms(100, 1_000L, whites.wines(), false)));
     }
 
     @Test
@@ -380,7 +398,8 @@ class RedemptionBatchTest {
                                 ORDER,
                                 1_000,
                                 null,
-                                List.of(Lines.RED, Lines.WHITE)));
+                                List.of(Lines.RED, Lines.WHITE),
+                                new PromoCodeTerms(100, 1_000L, WineSelection.ALL, true)));
     }
 
     @Test
@@ -476,7 +495,7 @@ class RedemptionBatchTest {
     }
 
     private static CouponReply redeemed(OrderId order, String command, long discount) {
-        return new CouponRedeemed(new CommandId(command), order, discount, null, null);
+        return new CouponRedeemed(new CommandId(command), order, discount, null, null, TERMS);
     }
 
     private static CouponReply rejected(OrderId order, String command, PromoCodeProblem problem) {

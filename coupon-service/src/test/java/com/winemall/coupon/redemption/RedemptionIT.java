@@ -14,6 +14,8 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.PromoCodeProblem;
+import com.winemall.contracts.PromoCodeTerms;
+import com.winemall.contracts.WineSelection;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
@@ -52,6 +54,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @CouponServiceTest
 class RedemptionIT {
 
+    private static final PromoCodeTerms THOUSAND_OFF =
+            new PromoCodeTerms(100, 1_000L, WineSelection.ALL, false);
     private static final String PERCENT = "{\"type\":\"PERCENT\",\"value\":10,\"max\":2000}";
 
     @AutoClose private static TestTopic<CouponCommand> commands;
@@ -106,7 +110,14 @@ class RedemptionIT {
         commands.send(redeem(order, anna, code, 10_009));
 
         assertThat(replyTo(order, "redeem"))
-                .isEqualTo(new CouponRedeemed(id(order, "redeem"), order, 1_000, 10_000L, null));
+                .isEqualTo(
+                        new CouponRedeemed(
+                                id(order, "redeem"),
+                                order,
+                                1_000,
+                                10_000L,
+                                null,
+                                new PromoCodeTerms(10, 2_000L, WineSelection.ALL, false)));
         assertThat(
                         replies.records().stream()
                                 .filter(record -> record.key().equals(order.toString()))
@@ -126,7 +137,9 @@ class RedemptionIT {
         commands.send(redeem(order, anna, input, 700));
 
         assertThat(replyTo(order, "redeem"))
-                .isEqualTo(new CouponRedeemed(id(order, "redeem"), order, 700, null, null));
+                .isEqualTo(
+                        new CouponRedeemed(
+                                id(order, "redeem"), order, 700, null, null, THOUSAND_OFF));
     }
 
     @Test
@@ -144,7 +157,9 @@ class RedemptionIT {
         assertThat(mall.claimOf(campaign, anna).text("couponCode")).isEqualTo(code.value());
         commands.send(redeem(next, anna, code, 5_000));
         assertThat(replyTo(next, "redeem"))
-                .isEqualTo(new CouponRedeemed(id(next, "redeem"), next, 1_000, null, null));
+                .isEqualTo(
+                        new CouponRedeemed(
+                                id(next, "redeem"), next, 1_000, null, null, THOUSAND_OFF));
     }
 
     @Test
@@ -160,7 +175,9 @@ class RedemptionIT {
         var returned = repliesTo(order, "return", 2);
 
         assertThat(repliesTo(order, "redeem", 2))
-                .containsOnly(new CouponRedeemed(id(order, "redeem"), order, 1_000, null, null));
+                .containsOnly(
+                        new CouponRedeemed(
+                                id(order, "redeem"), order, 1_000, null, null, THOUSAND_OFF));
         assertThat(returned).containsOnly(new CouponReturned(id(order, "return"), order));
         assertThat(
                         replies.records().stream()
@@ -193,7 +210,8 @@ class RedemptionIT {
 
         assertThat(repliesTo(order, "redeem", 2))
                 .containsExactly(
-                        new CouponRedeemed(id(order, "redeem"), order, 1_000, null, null),
+                        new CouponRedeemed(
+                                id(order, "redeem"), order, 1_000, null, null, THOUSAND_OFF),
                         rejected(order, PromoCodeProblem.EXPIRED));
         assertThat(mall.returnCoupon(code, anna).status()).isEqualTo(204);
     }
@@ -268,7 +286,9 @@ class RedemptionIT {
         assertThat(mall.returnCoupon(annas, anna).problem()).isEqualTo("429 TOO_MANY_REQUESTS");
         commands.send(redeem(order, anna, annas, 5_000));
         assertThat(replyTo(order, "redeem"))
-                .isEqualTo(new CouponRedeemed(id(order, "redeem"), order, 1_000, null, null));
+                .isEqualTo(
+                        new CouponRedeemed(
+                                id(order, "redeem"), order, 1_000, null, null, THOUSAND_OFF));
         assertThat(rejectionOf(mall.aCustomer(), bens)).isEqualTo(PromoCodeProblem.NOT_OWNER);
         clock.advance(Duration.ofMinutes(10));
         assertThat(rejectionOf(anna, bens)).isEqualTo(PromoCodeProblem.NOT_OWNER);
@@ -374,7 +394,8 @@ class RedemptionIT {
         assertThat(replies)
                 .containsExactly(
                         new CouponReturned(id(order, "return"), order),
-                        new CouponRedeemed(id(next, "redeem"), next, 1_000, null, null));
+                        new CouponRedeemed(
+                                id(next, "redeem"), next, 1_000, null, null, THOUSAND_OFF));
     }
 
     @Test

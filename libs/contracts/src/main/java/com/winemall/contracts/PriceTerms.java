@@ -1,5 +1,6 @@
 package com.winemall.contracts;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The automatic discounts and mixed cases under which an order was priced. [#savingsOn] is the one
 /// pricing function of the quote, the order and all later changes (ADR 112). Amounts are in minor
@@ -19,7 +21,14 @@ import java.util.stream.Stream;
 /// @param wines what the terms need to know about each wine of the order
 /// @param rules the automatic discounts that the customer could get
 /// @param cases the mixed cases that the order's lines fill
-public record PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cases) {
+/// @param promoCode the terms of the redeemed promo code; absent if the order has none, or if each
+///   unit keeps its share of the code's discount
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record PriceTerms(
+        List<Wine> wines,
+        List<Rule> rules,
+        List<MixedCase> cases,
+        @Nullable PromoCodeTerms promoCode) {
 
     public static final PriceTerms NONE = new PriceTerms(List.of(), List.of(), List.of());
 
@@ -27,6 +36,30 @@ public record PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cas
         wines = List.copyOf(wines);
         rules = List.copyOf(rules);
         cases = List.copyOf(cases);
+    }
+
+    /// Creates terms without a promo code.
+    public PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cases) {
+        this(wines, rules, cases, null);
+    }
+
+    public PriceTerms with(PromoCodeTerms redeemed) {
+        return new PriceTerms(wines, rules, cases, redeemed);
+    }
+
+    /// Returns whether there is an automatic discount or a mixed case.
+    public boolean offersSavings() {
+        return !(rules.isEmpty() && cases.isEmpty());
+    }
+
+    /// Returns whether a wine that saves this amount is neither reduced nor discounted.
+    public boolean isFullPrice(ProductId wine, long saving) {
+        return saving == 0 && !wineOf(wine).map(Wine::reduced).orElse(false);
+    }
+
+    /// Returns the wine's type, or null if it is unknown.
+    public @Nullable String typeOf(ProductId wine) {
+        return wineOf(wine).map(Wine::type).orElse(null);
     }
 
     /// Returns what these lines save on their list prices.
@@ -114,7 +147,8 @@ public record PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cas
         return List.copyOf(complete);
     }
 
-    /// Returns these terms with only the mixed cases that the units fill.
+    /// Returns these terms for another order: with only the mixed cases that the units fill, and
+    /// without the promo code.
     public PriceTerms withCompleteCasesIn(Map<ProductId, Integer> units) {
         return new PriceTerms(wines, rules, completeCasesIn(units));
     }
@@ -139,8 +173,7 @@ public record PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cas
     }
 
     private boolean isSelected(PricedLine line, Rule rule) {
-        return rule.wines()
-                .includes(line.productId(), wineOf(line.productId()).map(Wine::type).orElse(null));
+        return rule.wines().includes(line.productId(), typeOf(line.productId()));
     }
 
     private static List<PricedLine> singlesBeyond(List<MixedCase> cases, List<PricedLine> lines) {

@@ -1069,7 +1069,7 @@ final class Samples {
         add(
                 Topics.ORCHESTRATOR_REPLIES,
                 "minimum",
-                new CouponRedeemed(APPLY_COUPON, ORDER, 50_000, 300_000L, null));
+                new CouponRedeemed(APPLY_COUPON, ORDER, 50_000, 300_000L, null, null));
         add(
                 Topics.ORDER_OUTCOMES,
                 "minimum",
@@ -1377,7 +1377,17 @@ final class Samples {
         add(
                 Topics.ORCHESTRATOR_REPLIES,
                 "discounted",
-                new CouponRedeemed(APPLY_COUPON, ORDER, 50_000, null, List.of(MARGAUX)));
+                new CouponRedeemed(
+                        APPLY_COUPON,
+                        ORDER,
+                        50_000,
+                        null,
+                        List.of(MARGAUX),
+                        new PromoCodeTerms(
+                                10,
+                                50_000L,
+                                new WineSelection(List.of(), List.of(MARGAUX)),
+                                true)));
         add(
                 Topics.ORDER_OUTCOMES,
                 "discounted",
@@ -1420,7 +1430,7 @@ final class Samples {
         add(Topics.ORCHESTRATOR_REPLIES, new CouponChecked(CHECK_COUPON, ORDER));
         add(
                 Topics.ORCHESTRATOR_REPLIES,
-                new CouponRedeemed(APPLY_COUPON, ORDER, 50_000, null, null));
+                new CouponRedeemed(APPLY_COUPON, ORDER, 50_000, null, null, null));
         add(
                 Topics.ORCHESTRATOR_REPLIES,
                 new CouponRejected(APPLY_COUPON, ORDER, PromoCodeProblem.NOT_OWNER));

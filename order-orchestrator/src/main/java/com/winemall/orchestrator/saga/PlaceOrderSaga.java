@@ -5,7 +5,6 @@ import static com.winemall.orchestrator.saga.Step.Kind.COMPENSATABLE;
 import static com.winemall.orchestrator.saga.Step.Kind.PIVOT;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.QuietHours;
 import com.winemall.contracts.WhenOutOfStock;
@@ -132,14 +131,12 @@ public final class PlaceOrderSaga {
         var savings = terms.savingsByWine(reservation.lines());
         return reservation.lines().stream()
                 .map(line -> {
-                    var wine = terms.wineOf(line.productId());
                     long saving = savings.getOrDefault(line.productId(), 0L);
-                    boolean isReduced = wine.map(PriceTerms.Wine::reduced).orElse(false);
                     return new DiscountableLine(
                             line.productId(),
-                            wine.map(PriceTerms.Wine::type).orElse(null),
+                            terms.typeOf(line.productId()),
                             line.unitPrice() * line.quantity() - saving,
-                            saving == 0 && !isReduced);
+                            terms.isFullPrice(line.productId(), saving));
                 })
                 .toList();
     }

@@ -10,6 +10,7 @@ import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.PromoCodeProblem;
+import com.winemall.contracts.PromoCodeTerms;
 import com.winemall.contracts.QuietHours;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.WhenOutOfStock;
@@ -207,6 +208,10 @@ public record Saga(
 
         public PriceTerms terms() {
             return Objects.requireNonNullElse(priceTerms, PriceTerms.NONE);
+        }
+
+        Reservation withPromoCode(@Nullable List<ProductId> eligible, @Nullable PromoCodeTerms code) {
+            return with().promoCodeEligibleProductIds(eligible).priceTerms(code == null ? priceTerms : terms().with(code)).build();
         }
     }
 

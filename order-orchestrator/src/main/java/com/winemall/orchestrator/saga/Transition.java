@@ -120,9 +120,12 @@ final class Transition {
 
     /// @param amount the whole discount, including the savings
     void discount(long amount, CouponRedeemed redeemed) {
+        var reserved = Objects.requireNonNull(reservation);
+        // The code's terms would not explain a remainder that was waived as too small to charge.
+        boolean followsTerms = amount == reserved.saving() + redeemed.discount();
         reservation =
-                Objects.requireNonNull(reservation)
-                        .withPromoCodeEligibleProductIds(redeemed.eligibleProductIds());
+                reserved.withPromoCode(
+                        redeemed.eligibleProductIds(), followsTerms ? redeemed.terms() : null);
         discount = amount;
         promoCodeMinimum = redeemed.minimumSubtotal();
     }

@@ -26,10 +26,13 @@ import com.winemall.contracts.DeliveryPrice;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
+import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.PromoCodeProblem;
+import com.winemall.contracts.PromoCodeTerms;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Shortage;
+import com.winemall.contracts.WineSelection;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
@@ -51,6 +54,7 @@ import com.winemall.contracts.product.StockCommand.ReleaseStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
 import com.winemall.contracts.reply.CouponReply.CouponChecked;
+import com.winemall.contracts.reply.CouponReply.CouponRedeemed;
 import com.winemall.contracts.reply.CouponReply.CouponRejected;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
@@ -173,6 +177,23 @@ class DeciderTest {
                                                 null,
                                                 60_000,
                                                 true))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5000, true", "59999, false"})
+    void the_order_gets_the_terms_of_its_code_unless_a_remainder_was_waived(
+            long discount, boolean hasTerms) {
+        var order = anOrderWithCoupon();
+        var terms = new PromoCodeTerms(100, discount, WineSelection.ALL, false);
+        var command = command(order, "apply-coupon", "forward");
+
+        var decision =
+                reply(
+                        withCouponRequested(order),
+                        new CouponRedeemed(command, order.orderId(), discount, null, null, terms));
+
+        assertThat(outcome(decision, OrderCompleted.class).priceTerms())
+                .isEqualTo(hasTerms ? PriceTerms.NONE.with(terms) : null);
     }
 
     @Test

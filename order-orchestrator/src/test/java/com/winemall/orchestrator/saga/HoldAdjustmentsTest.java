@@ -81,6 +81,7 @@ class HoldAdjustmentsTest {
                         order.orderId(),
                         1_000,
                         50_000L,
+                        null,
                         null);
         var completed = reply(held, redeemed);
         assertThat(completed.messages())

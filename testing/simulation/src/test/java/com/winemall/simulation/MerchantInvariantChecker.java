@@ -564,10 +564,12 @@ final class MerchantInvariantChecker {
         }
         // A line's saving is averaged, so the customer's own cancellations can lower its unit
         // price.
+        var before = notes.kept.plus(bottles);
         long worth =
                 Math.min(
-                        notes.agreedPrice(bottles),
-                        notes.priceOf(bottles, notes.kept.plus(notes.takenOutByShop), true));
+                        notes.agreedPrice(before) - notes.agreedPrice(notes.kept),
+                        notes.priceOf(before, notes.wanted(), true)
+                                - notes.priceOf(notes.kept, notes.wanted(), true));
         for (var wine : bottles.wines()) {
             long remaining = notes.agreedPrice(Bottles.of(wine, notes.kept.count(wine)));
             worth -= Math.max(0, notes.goodwillFor.getOrDefault(wine, 0L) - remaining);

@@ -127,28 +127,19 @@ final class OrderNotes {
         return kept.plus(takenOutByShop);
     }
 
-    /// Returns the price of some of the ordered bottles, less their savings and their part of the
-    /// coupon.
+    /// Returns the price of some of the ordered bottles, less their savings and the coupon.
     long agreedPrice(Bottles bottles) {
         return priceOf(bottles, ordered, true);
     }
 
     /// @param counted the bottles that count towards the minimums of the automatic discounts
     long priceOf(Bottles bottles, Bottles counted, boolean hasCoupon) {
-        double base =
-                ordered.wines().stream()
-                        .mapToDouble(it -> unitPrice(it, ordered) * ordered.count(it))
-                        .sum();
-        double couponRate = hasCoupon && base > 0 ? coupon.on(ordered, Math.round(base)) / base : 0;
-        return Math.round(
-                bottles.wines().stream()
-                        .mapToDouble(it ->
-                                bottles.count(it)
-                                        * Math.max(
-                                                0,
-                                                unitPrice(it, counted)
-                                                        - couponRate * unitPrice(it, ordered)))
-                        .sum());
+        long price =
+                Math.round(
+                        bottles.wines().stream()
+                                .mapToDouble(it -> unitPrice(it, counted) * bottles.count(it))
+                                .sum());
+        return price - (hasCoupon ? coupon.on(ordered, price) : 0);
     }
 
     private double unitPrice(Wine wine, Bottles counted) {

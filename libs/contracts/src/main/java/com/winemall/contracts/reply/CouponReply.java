@@ -4,6 +4,7 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.PromoCodeProblem;
+import com.winemall.contracts.PromoCodeTerms;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,12 +19,14 @@ public sealed interface CouponReply extends SagaReply {
     /// @param discount the discount in minor units, at most the subtotal
     /// @param minimumSubtotal the coupon's minimum subtotal, in minor units; absent if it has none
     /// @param eligibleProductIds the wines that the discount is for; absent for all
+    /// @param terms the terms that gave the discount; absent if they were not recorded
     record CouponRedeemed(
             CommandId commandId,
             OrderId orderId,
             long discount,
             @Nullable Long minimumSubtotal,
-            @Nullable List<ProductId> eligibleProductIds)
+            @Nullable List<ProductId> eligibleProductIds,
+            @Nullable PromoCodeTerms terms)
             implements CouponReply {}
 
     /// The coupon cannot be used for the order.

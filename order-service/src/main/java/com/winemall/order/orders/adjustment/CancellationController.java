@@ -76,7 +76,7 @@ class CancellationController {
 
                     **Partial cancellation.** Send `lines` to cancel only some items;
                     `Idempotency-Key` applies only in this case. An unpaid order's total is reduced.
-                    A paid order is refunded the items' price less their share of the discount, and
+                    A paid order is refunded what it now costs less under its original terms, and
                     `reason` and `message` are stored on the refund. If staff cancel items, the
                     order keeps its coupon and free delivery. If the customer does, it loses each
                     benefit whose minimum it no longer meets.

@@ -10,6 +10,7 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.PromoCodeTerms;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.WineSelection;
@@ -67,6 +68,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// One order with its rows, in memory. It has two bottles of Almaviva for 30,000 won each and a
 /// Barolo for 20,000 won, with a discount of 1,000 won: the lines' shares are 750 and 250.
@@ -194,8 +196,13 @@ public final class StoredOrder {
 
     /// Returns an order of twelve bottles for 20,000 won each, with 10 % off any twelve.
     public static StoredOrder aDozen() {
+        return aDozenWith(null, 0);
+    }
+
+    /// @param code the terms of its promo code; null if the order does not know them
+    public static StoredOrder aDozenWith(@Nullable PromoCodeTerms code, long codeDiscount) {
         var rule = new PriceTerms.Rule(LocalizedText.of("Any twelve"), 10, 12, WineSelection.ALL);
-        long discount = 24_000;
+        long discount = 24_000 + codeDiscount;
         return anOrder(TO_ADDRESS)
                 .after(
                         new OrderCompleted(
@@ -212,7 +219,7 @@ public final class StoredOrder {
                                 null,
                                 null,
                                 null,
-                                new PriceTerms(List.of(), List.of(rule), List.of()),
+                                new PriceTerms(List.of(), List.of(rule), List.of(), code),
                                 null));
     }
 

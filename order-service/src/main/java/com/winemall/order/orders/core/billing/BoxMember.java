@@ -69,7 +69,7 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
     }
 
     private UnitTotals totalsOf(List<LineItem> lines) {
-        return basis.withSavings(lines).stream()
+        return basis.withDiscounts(lines).stream()
                 .map(this::totalsOf)
                 .reduce(UnitTotals.NONE, UnitTotals::plus)
                 .withCouponFrom(basis.promoCodeMinimum());
@@ -83,9 +83,13 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
     List<UnitTotals> alternatives() {
         var choices = keptLines().stream().map(this::alternativesOf).toList();
         if (basis.priceTerms() == null) {
-            // Without savings each line has a price of its own, so equal sums need no second try.
+            // Without terms each line has a price of its own, so equal sums need no second try.
             return UnitTotals.combinations(
-                            choices.stream().map(it -> it.stream().map(this::totalsOf).toList()))
+                            choices.stream()
+                                    .map(it ->
+                                            basis.withDiscounts(it).stream()
+                                                    .map(this::totalsOf)
+                                                    .toList()))
                     .stream()
                     .map(it -> it.withCouponFrom(basis.promoCodeMinimum()))
                     .toList();
@@ -115,7 +119,7 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
     private long lowestPrice() {
         var kept = keptTotals();
         boolean hasLostNothing =
-                kept.counted() >= basis.promoCodeMinimum() && basis.priceTerms() == null;
+                kept.counted() >= basis.promoCodeMinimum() && !basis.offersSavings();
         return hasLostNothing || kept.price() == 0
                 ? kept.price()
                 : alternatives().stream().mapToLong(UnitTotals::price).min().orElseThrow();
@@ -131,32 +135,34 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
 
     /// Returns the bill of the kept wines, without delivery.
     Bill wines() {
-
-        var withCoupon =
-                Bill.of(basis.withSavings(keptLines()).stream().map(this::withCoupon).toList(), 0);
+        var discounted = basis.withDiscounts(keptLines());
+        var withCoupon = Bill.of(discounted.stream().map(this::withGoodwill).toList(), 0);
         long more = price - withCoupon.total();
         var lines =
                 more < 0
-                        ? DiscountShares.addSaving(withCoupon.lines(), -more)
-                        : DiscountShares.remove(
-                                withCoupon.lines(),
-                                more,
-                                it ->
-                                        totalsOf(
-                                                                it.withUnits(it.quantity())
-                                                                        .plusSaving(it.saving()))
-                                                        .priceWithoutCoupon()
-                                                - it.price());
+                        ? retaining(withCoupon.lines(), -more)
+                        : DiscountShares.remove(withCoupon.lines(), more, this::lossWithoutCoupon);
         if (hasPromoCodeLapsed()) {
             lines = lines.stream().map(LineItem::withDiscountAsGoodwill).toList();
         }
         return Bill.of(DiscountShares.addGoodwill(lines, Math.min(basis.goodwill(), price)), 0);
     }
 
-    private LineItem withCoupon(LineItem item) {
-        var facts = basis.lineOf(item.productId());
-        var line = item.plusCouponShare(Math.min(item.price(), facts.couponShareOf(facts.kept())));
-        return line.plusGoodwill(Math.min(facts.goodwill(), line.price()));
+    /// Adds the discount that the customer would have had by keeping more units.
+    private List<LineItem> retaining(List<LineItem> lines, long discount) {
+        return basis.offersSavings()
+                ? DiscountShares.addSaving(lines, discount)
+                : DiscountShares.add(lines, discount);
+    }
+
+    private long lossWithoutCoupon(LineItem line) {
+        return totalsOf(line.withUnits(line.quantity()).plusSaving(line.saving()))
+                        .priceWithoutCoupon()
+                - line.price();
+    }
+
+    private LineItem withGoodwill(LineItem line) {
+        return line.plusGoodwill(Math.min(basis.lineOf(line.productId()).goodwill(), line.price()));
     }
 
     enum Stage {

@@ -23,14 +23,14 @@ public record UnitTotals(long counted, int bottles, long price, long priceWithou
 
     /// Goodwill stays with these units in full, so the others are worth what was paid for them.
     ///
-    /// @param line the units with their saving, and no other discount
+    /// @param line the units with their saving and their share of the coupon
     static UnitTotals of(LineItem line, BillingBasis.Line facts) {
         int units = line.quantity();
         return new UnitTotals(
                 line.withUnits(units + facts.removedByShop()).amount(),
                 line.bottles().count(),
-                Math.max(0, line.price() - facts.goodwill() - facts.couponShareOf(units)),
-                Math.max(0, line.price() - facts.goodwill()));
+                Math.max(0, line.price() - facts.goodwill()),
+                Math.max(0, line.price() + line.couponShare() - facts.goodwill()));
     }
 
     /// Returns the sums that result from taking one selection of each list. If there are too many,

@@ -9,6 +9,7 @@ import com.winemall.contracts.ProductId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// @param goodwill the goodwill refunds for the whole order
 /// @param deliveryGoodwill the goodwill refunds for delivery
 /// @param deducted the amount that staff withheld from refunds
-/// @param priceTerms the automatic discounts and mixed cases under which the order was priced; null
-///   if there were none
+/// @param priceTerms the automatic discounts, mixed cases and promo code under which the order was
+///   priced; null if there were none
 public record BillingBasis(
         long promoCodeMinimum,
         boolean promoCodeLapsed,
@@ -87,7 +88,7 @@ public record BillingBasis(
 
     /// Keeps only terms that can save anything.
     public BillingBasis withPriceTerms(@Nullable PriceTerms terms) {
-        boolean hasSavings = terms != null && !(terms.rules().isEmpty() && terms.cases().isEmpty());
+        boolean canSave = terms != null && (terms.offersSavings() || terms.promoCode() != null);
         return new BillingBasis(
                 promoCodeMinimum,
                 promoCodeLapsed,
@@ -96,7 +97,7 @@ public record BillingBasis(
                 goodwill,
                 deliveryGoodwill,
                 deducted,
-                hasSavings ? terms : null);
+                canSave ? terms : null);
     }
 
     /// Returns the basis of a new order for the remaining units of this one, under the same terms.
@@ -116,12 +117,47 @@ public record BillingBasis(
                 .collect(Collectors.toMap(LineItem::productId, LineItem::quantity, Integer::sum));
     }
 
+    /// Returns whether the order has an automatic discount or a mixed case among its terms.
+    public boolean offersSavings() {
+        return priceTerms != null && priceTerms.offersSavings();
+    }
+
+    /// Returns the lines with their savings and their share of the promo code, as if its minimum
+    /// were met. The code discounts them as it would a new basket. If its terms are unknown, each
+    /// unit keeps the share that it was ordered with.
+    ///
+    /// @param kept the lines without any discount
+    public List<LineItem> withDiscounts(List<LineItem> kept) {
+        var saved = withSavings(kept);
+        var terms = Objects.requireNonNullElse(priceTerms, PriceTerms.NONE);
+        var code = terms.promoCode();
+        if (code == null) {
+            return saved.stream()
+                    .map(it ->
+                            it.plusCouponShare(
+                                    Math.min(
+                                            it.price(),
+                                            lineOf(it.productId()).couponShareOf(it.quantity()))))
+                    .toList();
+        }
+        var eligible =
+                saved.stream()
+                        .filter(it ->
+                                code.appliesTo(
+                                        it.productId(),
+                                        terms.typeOf(it.productId()),
+                                        terms.isFullPrice(it.productId(), it.saving())))
+                        .toList();
+        return DiscountShares.add(
+                saved,
+                code.discountOn(eligible.stream().mapToLong(LineItem::price).sum()),
+                eligible.stream().map(LineItem::productId).toList());
+    }
+
     /// Returns the lines with their savings, if the customer keeps their units. Units that are
     /// missing through the shop's fault still count, and each line's saving is averaged over its
     /// units.
-    ///
-    /// @param kept the lines without any discount
-    public List<LineItem> withSavings(List<LineItem> kept) {
+    private List<LineItem> withSavings(List<LineItem> kept) {
         if (priceTerms == null) {
             return kept;
         }
@@ -296,7 +332,7 @@ public record BillingBasis(
             return kept + refunded;
         }
 
-        public long couponShareOf(int units) {
+        private long couponShareOf(int units) {
             return units == 0 ? 0 : Math.ceilDiv(Math.multiplyExact(couponShare, units), ordered);
         }
 

@@ -11,6 +11,7 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.PromoCodeTerms;
 import com.winemall.contracts.WineSelection;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.order.orders.core.pricing.Bill;
@@ -37,27 +38,94 @@ class PriceTermsPropertyTest {
         }
     }
 
-    private static void refundStepByStep(int seed, Random random) {
-        var completed = someOrder(random);
-        var paid = Bill.of(List.of(), 0).priced(completed);
+    @Test
+    void what_a_customer_keeps_costs_what_that_basket_would_have_cost() {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            var random = new Random(seed);
+            var completed = someOrder(random, true);
+            var order = memberOf(completed, BoxMember.Stage.UNPAID);
+            while (!order.basis().keepsNothing()) {
+                var units = someUnitsOf(order, random);
+                order = without(order, units, units).after().member(ORDER);
+
+                var kept =
+                        order.bill().lines().stream()
+                                .filter(it -> it.quantity() > 0)
+                                .map(LineItem::priced)
+                                .toList();
+                assertThat(order.bill().total())
+                        .as("seed %d: %s", seed, kept)
+                        .isEqualTo(
+                                priceOf(
+                                        kept,
+                                        completed.priceTerms(),
+                                        completed.promoCodeMinimum()));
+            }
+        }
+    }
+
+    /// Prices a new basket.
+    private static long priceOf(List<PricedLine> lines, PriceTerms terms, long minimum) {
+        long subtotal = lines.stream().mapToLong(it -> it.unitPrice() * it.quantity()).sum();
+        var savings = terms.savingsByWine(lines);
+        var eligible = eligibleAmong(lines, terms);
+        long base =
+                lines.stream()
+                        .filter(it -> eligible.contains(it.productId()))
+                        .mapToLong(it ->
+                                it.unitPrice() * it.quantity()
+                                        - savings.getOrDefault(it.productId(), 0L))
+                        .sum();
+        var code = terms.promoCode();
+        long ofCode = Math.min(base * code.percent() / 100, code.max() == null ? base : code.max());
+        return subtotal
+                - savings.values().stream().mapToLong(it -> it).sum()
+                - (subtotal < minimum ? 0 : ofCode);
+    }
+
+    private static List<ProductId> eligibleAmong(List<PricedLine> lines, PriceTerms terms) {
+        var code = terms.promoCode();
+        var savings = terms.savingsByWine(lines);
+        return lines.stream()
+                .map(PricedLine::productId)
+                .filter(it -> code.wines().includes(it, "RED"))
+                .filter(it ->
+                        !code.fullPriceOnly()
+                                || !(savings.containsKey(it)
+                                        || terms.wineOf(it).orElseThrow().reduced()))
+                .toList();
+    }
+
+    private static List<OrderLine> someUnitsOf(BoxMember order, Random random) {
+        var kept = order.bill().lines().stream().filter(it -> it.quantity() > 0).toList();
+        var line = kept.get(random.nextInt(kept.size()));
+        return List.of(new OrderLine(line.productId(), 1 + random.nextInt(line.quantity())));
+    }
+
+    private static BillChange without(
+            BoxMember order, List<OrderLine> units, List<OrderLine> byCustomer) {
+        var box = new Box(ORDER, DeliveryRate.flat(0, null), List.of(order));
+        return BillChange.without(box, ORDER, units, byCustomer);
+    }
+
+    private static BoxMember memberOf(OrderCompleted completed, BoxMember.Stage stage) {
+        var bill = Bill.of(List.of(), 0).priced(completed);
         var basis =
                 BillingBasis.of(completed.promoCodeMinimum(), false)
                         .withPriceTerms(completed.priceTerms())
-                        .completedBy(paid);
-        var order = new BoxMember(ORDER, BoxMember.Stage.PAID, basis, paid);
-        assertThat(order.wines().total())
-                .as("seed %d: the untouched order", seed)
-                .isEqualTo(completed.total());
+                        .completedBy(bill);
+        return new BoxMember(ORDER, stage, basis, bill);
+    }
+
+    private static void refundStepByStep(int seed, Random random) {
+        var completed = someOrder(random, random.nextBoolean());
+        var order = memberOf(completed, BoxMember.Stage.PAID);
+        assertThat(order.wines()).as("seed %d: the untouched order", seed).isEqualTo(order.bill());
 
         long refunded = 0;
         while (!order.basis().keepsNothing()) {
-            var kept = order.bill().lines().stream().filter(it -> it.quantity() > 0).toList();
-            var line = kept.get(random.nextInt(kept.size()));
-            var units =
-                    List.of(new OrderLine(line.productId(), 1 + random.nextInt(line.quantity())));
-            var box = new Box(ORDER, DeliveryRate.flat(0, null), List.of(order));
-            var change =
-                    BillChange.without(box, ORDER, units, random.nextBoolean() ? units : List.of());
+            var units = someUnitsOf(order, random);
+            var change = without(order, units, random.nextBoolean() ? units : List.of());
             var next = change.after().member(ORDER);
 
             long refund = order.bill().total() - next.bill().total();
@@ -71,7 +139,7 @@ class PriceTermsPropertyTest {
                                     .sum())
                     .as("seed %d: the named savings", seed)
                     .isEqualTo(next.bill().lines().stream().mapToLong(LineItem::saving).sum());
-            if (next.keptTotals().counted() >= basis.promoCodeMinimum()) {
+            if (next.keptTotals().counted() >= completed.promoCodeMinimum()) {
                 assertThat(change.repricing().promoCodeLost())
                         .as("seed %d: the loss of a promo code whose minimum is met", seed)
                         .isZero();
@@ -82,7 +150,8 @@ class PriceTermsPropertyTest {
         assertThat(refunded).as("seed %d: all refunds", seed).isEqualTo(completed.total());
     }
 
-    private static OrderCompleted someOrder(Random random) {
+    /// @param knowsCode whether the order has the terms of its promo code
+    private static OrderCompleted someOrder(Random random, boolean knowsCode) {
         var name = LocalizedText.of("Name");
         var lines =
                 IntStream.rangeClosed(1, 1 + random.nextInt(4))
@@ -124,21 +193,16 @@ class PriceTermsPropertyTest {
                         .map(it ->
                                 new PriceTerms.Wine(it.productId(), "RED", random.nextInt(5) == 0))
                         .toList();
-        var terms = new PriceTerms(wines, rules, cases);
+        var code =
+                new PromoCodeTerms(
+                        random.nextInt(3) == 0 ? 100 : 1 + random.nextInt(100),
+                        random.nextBoolean() ? null : 1 + random.nextLong(200_000),
+                        new WineSelection(List.of(), someOf(lines, random)),
+                        random.nextInt(3) == 0);
+        var terms = new PriceTerms(wines, rules, cases, code);
 
-        var savings = terms.savingsByWine(lines);
-        var codeWines = someOf(lines, random);
         long subtotal = lines.stream().mapToLong(it -> it.unitPrice() * it.quantity()).sum();
-        long eligible =
-                lines.stream()
-                        .filter(it -> codeWines.contains(it.productId()))
-                        .mapToLong(it ->
-                                it.unitPrice() * it.quantity()
-                                        - savings.getOrDefault(it.productId(), 0L))
-                        .sum();
-        long discount =
-                savings.values().stream().mapToLong(it -> it).sum()
-                        + eligible * random.nextInt(101) / 100;
+        long discount = subtotal - priceOf(lines, terms, 0);
         return new OrderCompleted(
                 ORDER,
                 2,
@@ -153,8 +217,8 @@ class PriceTermsPropertyTest {
                 random.nextLong(subtotal + 1),
                 null,
                 null,
-                terms,
-                codeWines);
+                knowsCode ? terms : new PriceTerms(wines, rules, cases),
+                eligibleAmong(lines, terms));
     }
 
     private static List<ProductId> someOf(List<PricedLine> lines, Random random) {

@@ -3,16 +3,21 @@ package com.winemall.order.orders.core.billing;
 import static com.winemall.order.orders.core.StoredOrder.ALMAVIVA;
 import static com.winemall.order.orders.core.StoredOrder.BY_CUSTOMER;
 import static com.winemall.order.orders.core.StoredOrder.aDozen;
+import static com.winemall.order.orders.core.StoredOrder.aDozenWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PromoCodeTerms;
 import com.winemall.contracts.Repricing;
+import com.winemall.contracts.WineSelection;
 import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RepricingTest {
 
@@ -36,6 +41,31 @@ class RepricingTest {
                 .extracting(
                         OrderRefunded::amount, OrderRefunded::repriced, OrderRefunded::repricing)
                 .containsExactly(36_000L, 18_000L, lost);
+    }
+
+    /// Nine bottles cost 180,000 won before the code, and twelve 216,000.
+    @ParameterizedTest
+    @CsvSource({"7, , 15120, 167400", "7, 13000, 13000, 167400", "100, 10000, 10000, 170000"})
+    void the_kept_bottles_get_the_promo_code_as_a_new_basket_would(
+            int percent, Long max, long discount, long total) {
+        var order =
+                aDozenWith(new PromoCodeTerms(percent, max, WineSelection.ALL, false), discount)
+                        .paid();
+
+        order.cancel(BY_CUSTOMER, ALMAVIVA, 3);
+
+        assertThat(order.order.total()).isEqualTo(total);
+        assertThat(order.payment.refunded()).isEqualTo(216_000 - discount - total);
+        assertThat(order.event(OrderAdjusted.class).repricing().promoCodeLost()).isZero();
+    }
+
+    @Test
+    void an_order_that_does_not_know_the_terms_of_its_code_keeps_the_share_of_each_bottle() {
+        var order = aDozenWith(null, 15_120).paid();
+
+        order.cancel(BY_CUSTOMER, ALMAVIVA, 3);
+
+        assertThat(order.order.total()).isEqualTo(180_000 - 11_340);
     }
 
     @Test

@@ -1,0 +1,2 @@
+-- The terms under which the order was discounted; see PromoCodeTerms.
+alter table redemption add column terms jsonb;
