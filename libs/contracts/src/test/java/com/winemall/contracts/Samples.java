@@ -1287,7 +1287,41 @@ final class Samples {
                         0,
                         "Mina",
                         AT,
-                        new OrderId(id(99))));
+                        new OrderId(id(99)),
+                        null,
+                        null));
+        add(
+                Topics.ORDER_EVENTS,
+                "settled",
+                new OrderEvent.OfflinePaymentRecorded(
+                        ORDER,
+                        5,
+                        CUSTOMER,
+                        OrderEvent.OfflinePaymentRecorded.Kind.RECEIVED,
+                        900_000,
+                        0,
+                        0,
+                        "Mina",
+                        AT,
+                        null,
+                        true,
+                        null));
+        add(
+                Topics.ORDER_EVENTS,
+                "paid-twice",
+                new OrderEvent.OfflinePaymentRecorded(
+                        ORDER,
+                        5,
+                        CUSTOMER,
+                        OrderEvent.OfflinePaymentRecorded.Kind.REPAID,
+                        900_000,
+                        0,
+                        0,
+                        "",
+                        AT,
+                        null,
+                        null,
+                        true));
         var first = (OrderPaid) byGoldenFile.get("order.events/OrderPaid");
         add(
                 Topics.ORDER_EVENTS,

@@ -200,6 +200,7 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
     /// @param missing the balance due, if any
     /// @param surplus the overpayment to refund, if any
     /// @param movedTo the new order that the money pays for, if it came too late for this one
+    /// @param paidTwice true if the refund returns an online payment for an order paid offline
     record OfflinePaymentRecorded(
             OrderId orderId,
             boolean refunded,
@@ -207,7 +208,8 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
             Amount amount,
             @Nullable Amount missing,
             @Nullable Amount surplus,
-            @Nullable OrderId movedTo)
+            @Nullable OrderId movedTo,
+            @Nullable Boolean paidTwice)
             implements OrderEmail {
 
         public boolean isReceived() {

@@ -98,10 +98,17 @@ class EmailAudit {
                                when 'ORDER_REFUNDED' then
                                    (content ->> 'amount') || ' '
                                    || row_number() over (partition by kind, content ->> 'amount')
+                               when 'OFFLINE_PAYMENT_RECORDED' then
+                                   money || ' ' || row_number() over (partition by kind, money)
                                when 'WITHDRAWAL_CONFIRMED' then
                                    floor(extract(epoch from (content ->> 'requestedAt')::timestamptz) * 1000)::text
                                when 'ALLOCATION_OFFERED' then customer_id::text end)
                            from email
+                           cross join concat_ws(' ', case 'true'
+                               when content ->> 'paidTwice' then 'PAID_TWICE'
+                               when content ->> 'refunded' then 'REPAID'
+                               when content ->> 'corrected' then 'WITHDRAWN'
+                               else 'RECEIVED' end, content ->> 'amount') as money
                            where cause between requested.id::text and requested.id || '/z'
                              and kind in (%1$s)
                            union all
@@ -120,7 +127,8 @@ class EmailAudit {
                         .formatted(
                                 """
                                 'ORDER_PAID', 'ORDER_READY', 'ORDER_SHIPPED', 'ORDER_COLLECTED',
-                                'ORDER_REFUNDED', 'WITHDRAWAL_CONFIRMED', 'ALLOCATION_OFFERED'
+                                'ORDER_REFUNDED', 'OFFLINE_PAYMENT_RECORDED', 'WITHDRAWAL_CONFIRMED',
+                                'ALLOCATION_OFFERED'
                                 """));
     }
 }

@@ -235,7 +235,7 @@ final class OrderEmailFactory {
                 request.newAccount());
     }
 
-    /// The expected amount needs no email of its own, because the contract confirms it.
+    /// The amount that pays the order needs no email of its own, because the contract confirms it.
     private static @Nullable ToCustomer offlinePaymentRecorded(
             OrderEvent.OfflinePaymentRecorded money) {
         var email =
@@ -246,11 +246,13 @@ final class OrderEmailFactory {
                         new Amount(money.amount()),
                         money.missing() > 0 ? new Amount(money.missing()) : null,
                         money.surplus() > 0 ? new Amount(money.surplus()) : null,
-                        money.movedTo());
+                        money.movedTo(),
+                        money.paidTwice());
         return email.isReceived()
                         && money.missing() == 0
                         && money.surplus() == 0
                         && money.movedTo() == null
+                        && money.balanceSettled() == null
                 ? null
                 : new ToCustomer(money.customerId(), email);
     }

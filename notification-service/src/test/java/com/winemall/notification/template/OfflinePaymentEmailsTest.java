@@ -93,20 +93,29 @@ class OfflinePaymentEmailsTest {
         assertThat(
                         inEnglish(
                                 new OrderEmail.OfflinePaymentRecorded(
-                                        ORDER, false, false, TOTAL, difference, null, null)))
+                                        ORDER, false, false, TOTAL, difference, null, null, null)))
                 .contains("We have received your payment of ₩90,000", "Balance due: ₩5,000")
                 .doesNotContain("Refund due");
         assertThat(
                         inEnglish(
                                 new OrderEmail.OfflinePaymentRecorded(
-                                        ORDER, false, false, TOTAL, null, difference, null)))
+                                        ORDER, false, false, TOTAL, null, difference, null, null)))
                 .contains("Refund due: ₩5,000")
                 .doesNotContain("Balance due", "placed a new order");
         assertThat(
                         inEnglish(
                                 new OrderEmail.OfflinePaymentRecorded(
-                                        ORDER, false, false, TOTAL, null, null, ORDER)))
+                                        ORDER, false, false, TOTAL, null, null, ORDER, null)))
                 .contains("Your new order number is " + ORDER.number());
+    }
+
+    @Test
+    void the_refund_of_a_second_payment_gives_its_reason() {
+        assertThat(
+                        inEnglish(
+                                new OrderEmail.OfflinePaymentRecorded(
+                                        ORDER, true, false, TOTAL, null, null, null, true)))
+                .contains("We have refunded ₩90,000", "paid twice");
     }
 
     @Test

@@ -5,6 +5,7 @@ import com.winemall.contracts.topic.Topics;
 import com.winemall.order.orders.OrderRepository.Locked;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.payments.DuplicatePayment;
 import com.winemall.order.orders.core.payments.PaymentExtension;
 import com.winemall.order.orders.core.refunds.OrderDispute;
 import com.winemall.order.orders.core.refunds.Withdrawal;
@@ -52,6 +53,7 @@ public class OrderChangeService {
     private final RefundRepository refunds;
     private final OrderChildRepository<OrderDispute> disputes;
     private final OrderChildRepository<Withdrawal> withdrawals;
+    private final OrderChildRepository<DuplicatePayment> duplicatePayments;
     private final Outbox outbox;
     private final OrderChangePublisher changes;
     private final Supplier<PaymentStepExecutor> paymentStepExecutor;
@@ -71,6 +73,7 @@ public class OrderChangeService {
             RefundRepository refunds,
             OrderChildRepository<OrderDispute> disputes,
             OrderChildRepository<Withdrawal> withdrawals,
+            OrderChildRepository<DuplicatePayment> duplicatePayments,
             Outbox outbox,
             OrderChangePublisher changes,
             ObjectProvider<PaymentStepExecutor> paymentStepExecutor,
@@ -88,6 +91,7 @@ public class OrderChangeService {
         this.refunds = refunds;
         this.disputes = disputes;
         this.withdrawals = withdrawals;
+        this.duplicatePayments = duplicatePayments;
         this.outbox = outbox;
         this.changes = changes;
         // These are looked up lazily, because they depend on this class to change orders.
@@ -189,6 +193,7 @@ public class OrderChangeService {
                         refunds,
                         disputes,
                         withdrawals,
+                        duplicatePayments,
                         orders::lockBoxes,
                         orders::replacementsOf,
                         orders::findAll,
@@ -208,6 +213,7 @@ public class OrderChangeService {
         refunds.addLedgerEntries(batch.refundLedgerEntries());
         disputes.store(batch.changedDisputes());
         withdrawals.store(batch.changedWithdrawals());
+        duplicatePayments.store(batch.duplicatePayments());
         outbox.add(messages(batch));
         notifyListeners(batch);
         if (!batch.requestedPaymentSteps().isEmpty()) {

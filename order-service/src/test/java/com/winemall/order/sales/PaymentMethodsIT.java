@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.JsonNode;
 
 @OrderServiceTest
 class PaymentMethodsIT {
@@ -252,6 +253,33 @@ class PaymentMethodsIT {
         });
         assertThat(provider.booksOf(order).returned()).isEqualTo(Shop.TOTAL);
         assertThat(spent()).isEqualTo(Shop.TOTAL);
+        assertDueEmails(order, "ORDER_PAID", "OFFLINE_PAYMENT_RECORDED PAID_TWICE 79000 1");
+    }
+
+    @Test
+    void the_audit_expects_an_email_for_each_entry_but_the_one_that_pays_the_order() {
+        var order = awaitingTransfer();
+        record(order, "RECEIVED", 9_000);
+        assertDueEmails(order, "OFFLINE_PAYMENT_RECORDED RECEIVED 9000 1");
+
+        pay(order, 70_000);
+
+        assertDueEmails(order, "ORDER_PAID", "OFFLINE_PAYMENT_RECORDED RECEIVED 9000 1");
+    }
+
+    /// Also asserts that a repair could write each of them.
+    private void assertDueEmails(OrderId order, String... items) {
+        assertThat(
+                        shop.admin
+                                .get("/audit/due-emails?ids=" + order)
+                                .expect(200)
+                                .body()
+                                .at("/0/items")
+                                .valueStream()
+                                .map(JsonNode::asString))
+                .containsExactlyInAnyOrder(items);
+        assertThat(shop.admin.get("/repairs/order-events/" + order).expect(200).values("item"))
+                .contains(items);
     }
 
     @Test

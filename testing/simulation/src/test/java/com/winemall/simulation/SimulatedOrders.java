@@ -16,6 +16,7 @@ import com.winemall.order.orders.core.fulfilment.ClosedDays;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.order.OrderTimes;
+import com.winemall.order.orders.core.payments.DuplicatePayment;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentExtension;
 import com.winemall.order.orders.core.payments.PaymentSteps;
@@ -71,6 +72,7 @@ final class SimulatedOrders implements SimulatedService {
     private final Map<OrderId, PaymentExtension> extensions = new LinkedHashMap<>();
     private final Map<AdjustmentId, Adjustment> adjustments = new LinkedHashMap<>();
     private final Map<UUID, Refund> refunds = new LinkedHashMap<>();
+    private final Map<OrderId, DuplicatePayment> duplicatePayments = new LinkedHashMap<>();
     private final Map<String, OrderDispute> disputes = new LinkedHashMap<>();
     private final Map<UUID, Withdrawal> withdrawals = new LinkedHashMap<>();
 
@@ -419,6 +421,7 @@ final class SimulatedOrders implements SimulatedService {
                         _ -> refunds.values(),
                         _ -> disputes.values(),
                         _ -> withdrawals.values(),
+                        _ -> duplicatePayments.values(),
                         boxes ->
                                 orders.values().stream()
                                         .filter(it ->
@@ -466,6 +469,7 @@ final class SimulatedOrders implements SimulatedService {
         batch.changedExtensions().forEach(it -> extensions.put(it.orderId(), it));
         batch.changedAdjustments().forEach(it -> adjustments.put(it.id(), it));
 
+        batch.duplicatePayments().forEach(it -> duplicatePayments.put(it.orderId(), it));
         batch.changedDisputes().forEach(it -> disputes.put(it.dispute().id(), it));
         batch.changedWithdrawals().forEach(it -> withdrawals.put(it.id(), it));
         ledger.addAll(batch.refundLedgerEntries());

@@ -200,14 +200,18 @@ public sealed interface OrderEvent extends Message {
     /// packed or put on hold. It only causes a webhook, and the saga does not read it.
     record OrderUpdated(OrderId orderId, long version, Instant updatedAt) implements OrderEvent {}
 
-    /// Staff recorded an offline payment transaction, or reversed such an entry. Amounts are in
-    /// minor units.
+    /// Staff recorded an offline payment transaction or reversed such an entry, or an online
+    /// payment for the same order was returned. Amounts are in minor units.
     ///
     /// @param missing the outstanding balance afterwards
     /// @param surplus the overpayment that staff must refund afterwards
-    /// @param by the name of the staff member
+    /// @param by the name of the staff member; empty if the order was paid twice
     /// @param movedTo the new order to which this lapsed order's payment was moved; otherwise
     ///   absent
+    /// @param balanceSettled true if the money leaves no balance, but no `OrderPaid` confirms it;
+    ///   otherwise absent
+    /// @param paidTwice true if the provider has returned an online payment for an order that was
+    ///   paid offline; otherwise absent
     record OfflinePaymentRecorded(
             OrderId orderId,
             long version,
@@ -218,7 +222,9 @@ public sealed interface OrderEvent extends Message {
             long surplus,
             String by,
             Instant recordedAt,
-            @Nullable OrderId movedTo)
+            @Nullable OrderId movedTo,
+            @Nullable Boolean balanceSettled,
+            @Nullable Boolean paidTwice)
             implements OrderEvent {
 
         /// Creates the event about money that stays with its order.
@@ -242,6 +248,8 @@ public sealed interface OrderEvent extends Message {
                     surplus,
                     by,
                     recordedAt,
+                    null,
+                    null,
                     null);
         }
 

@@ -77,7 +77,7 @@ final class Timeline {
     /// Whether staff recorded an offline payment, which no bank authorises or refunds.
     private boolean isOffline;
 
-    private final Set<Long> seenMoneyVersions = new HashSet<>();
+    private final Set<OrderEvent.OfflinePaymentRecorded> seenMoney = new HashSet<>();
     private final Set<Long> seenAdjustmentVersions = new HashSet<>();
     private final Set<Long> seenRefundVersions = new HashSet<>();
     private boolean wasReady;
@@ -311,10 +311,11 @@ final class Timeline {
         }
     }
 
-    /// Deduplicates by version, because the same amount can arrive twice.
+    /// Deduplicates whole events: the same amount can arrive twice, and republished events share a
+    /// version.
     private void offlinePaymentRecorded(OrderEvent.OfflinePaymentRecorded money) {
         isOffline = true;
-        if (!seenMoneyVersions.add(money.version())) {
+        if (!seenMoney.add(money)) {
             return;
         }
         var code =
@@ -325,6 +326,9 @@ final class Timeline {
                 };
         var movedTo = money.movedTo() == null ? null : money.movedTo().number();
         var entry = entry(code, money.amount(), money.missing(), money.surplus(), movedTo);
+        if (money.paidTwice() != null) {
+            entry = entry.followedBy(texts.sentence("money.paidTwice"));
+        }
         if (movedTo != null) {
             entry = entry.followedBy(texts.sentence("money.moved", movedTo));
         } else if (money.missing() > 0) {

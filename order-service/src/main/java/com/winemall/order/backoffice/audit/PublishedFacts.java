@@ -10,10 +10,13 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class PublishedFacts {
 
-    /// The emails that the customer of each paid order must have. An email about something that
-    /// happened more than 30 days ago would come too late, and is not expected. `RepublishRules`
-    /// makes the event for each of these items. `ORDER_CLAIMED` names the account that gets the
-    /// emails about a claimed order.
+    /// The emails that the customer must have once money has moved for an order. An email about
+    /// something that happened more than 30 days ago would come too late, and is not expected.
+    /// `RepublishRules` makes the event for each of these items. `ORDER_CLAIMED` names the account
+    /// that gets the emails about a claimed order.
+    ///
+    /// The last money that was received before a payment is confirmed by `ORDER_PAID`. Entries from
+    /// before an order was placed were reported for the order that it reinstates.
     @Bean
     AuditFacts dueEmails() {
         return new AuditFacts(
@@ -31,6 +34,7 @@ class PublishedFacts {
                                where customer_order.status = 'READY'
                                union all
                                select 'ORDER_CLAIMED ' || customer_order.customer_id, claimed_at
+                               where payment.order_id is not null
                                union all
                                select 'ORDER_COLLECTED', received_at
                                where customer_order.status = 'COLLECTED'
@@ -43,13 +47,41 @@ class PublishedFacts {
                                from refund
                                where refund.order_id = customer_order.id and state in ('REFUNDED', 'SETTLED')
                                union all
+                               select concat_ws(' ', 'OFFLINE_PAYMENT_RECORDED', what, money.amount,
+                                                row_number() over (partition by what, money.amount order by at)), at
+                               from (select entry.kind, entry.amount, entry.recorded_at
+                                     from money_entry entry
+                                     where entry.order_id = customer_order.id
+                                       and (entry.kind = 'REPAID' or not exists (
+                                           select from (select captured_at
+                                                        union all
+                                                        select withdrawn_payment.paid_at from withdrawn_payment
+                                                        where withdrawn_payment.order_id = customer_order.id) as paid (at)
+                                           where paid.at >= entry.recorded_at
+                                             and not exists (
+                                                 select from money_entry later
+                                                 where later.order_id = customer_order.id and later.kind = 'RECEIVED'
+                                                   and later.recorded_at > entry.recorded_at
+                                                   and later.recorded_at <= paid.at)))
+                                     union all
+                                     select 'WITHDRAWN', entry.amount, entry.withdrawn_at
+                                     from money_entry entry
+                                     where entry.order_id = customer_order.id
+                                     union all
+                                     select 'PAID_TWICE', duplicate_payment.amount, found_at
+                                     from duplicate_payment
+                                     where duplicate_payment.order_id = customer_order.id and not is_unrefunded)
+                                   as money (what, amount, at)
+                               where offline_payment is not null and at > placed_at
+                               union all
                                select 'WITHDRAWAL_CONFIRMED ' || floor(extract(epoch from requested_at) * 1000),
                                       requested_at
                                from withdrawal
                                where withdrawal.order_id = customer_order.id) as due (item, at)
                            where at > :now - interval '30 days') as items
-                from customer_order join payment on payment.order_id = customer_order.id
+                from customer_order left join payment on payment.order_id = customer_order.id
                 where id > :after and (:all or id = any(:ids::uuid[]))
+                  and (payment.order_id is not null or offline_payment is not null)
                   and customer_order.updated_at > :now - interval '30 days'
                 order by id
                 limit :limit

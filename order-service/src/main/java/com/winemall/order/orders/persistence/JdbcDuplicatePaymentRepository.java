@@ -2,16 +2,20 @@ package com.winemall.order.orders.persistence;
 
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
+import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.DuplicatePaymentRepository;
-import com.winemall.order.orders.OrderBatchListener;
-import com.winemall.order.orders.core.rules.OrderBatch;
+import com.winemall.order.orders.OrderChildRepository;
+import com.winemall.order.orders.core.payments.DuplicatePayment;
 import com.winemall.starter.database.jdbc.RecordMapper;
+import com.winemall.starter.database.jdbc.SqlArrays;
 import java.util.List;
+import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 @Repository
-class JdbcDuplicatePaymentRepository implements DuplicatePaymentRepository, OrderBatchListener {
+class JdbcDuplicatePaymentRepository
+        implements DuplicatePaymentRepository, OrderChildRepository<DuplicatePayment> {
 
     /// If the offline payment is withdrawn before the refund, the charge is no longer a second
     /// payment, but the order's own attempt.
@@ -25,8 +29,20 @@ class JdbcDuplicatePaymentRepository implements DuplicatePaymentRepository, Orde
     }
 
     @Override
-    public void stored(OrderBatch batch) {
-        for (var payment : batch.duplicatePayments()) {
+    public List<DuplicatePayment> of(Set<OrderId> orders) {
+        return jdbc.sql(
+                        """
+                        select order_id, amount, is_unrefunded, found_at from duplicate_payment
+                        where order_id = any(:ids::uuid[])
+                        """)
+                .param("ids", SqlArrays.texts(orders, OrderId::value))
+                .query(RecordMapper.of(DuplicatePayment.class))
+                .list();
+    }
+
+    @Override
+    public void store(List<DuplicatePayment> payments) {
+        for (var payment : payments) {
             jdbc.sql(
                             """
                             insert into duplicate_payment (order_id, amount, is_unrefunded, found_at)

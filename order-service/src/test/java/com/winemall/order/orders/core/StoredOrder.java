@@ -34,6 +34,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.orders.core.order.Placement;
+import com.winemall.order.orders.core.payments.DuplicatePayment;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentExtension;
 import com.winemall.order.orders.core.payments.PaymentSettings;
@@ -117,6 +118,7 @@ public final class StoredOrder {
 
     public final Map<AdjustmentId, Adjustment> adjustments = new LinkedHashMap<>();
     public final Map<UUID, Refund> refunds = new LinkedHashMap<>();
+    private @Nullable DuplicatePayment duplicatePayment;
     public final Map<String, OrderDispute> disputes = new LinkedHashMap<>();
     public final Map<UUID, Withdrawal> withdrawals = new LinkedHashMap<>();
     public final Map<OrderId, Order> replacements = new LinkedHashMap<>();
@@ -313,6 +315,7 @@ public final class StoredOrder {
                         _ -> refunds.values(),
                         _ -> disputes.values(),
                         _ -> withdrawals.values(),
+                        _ -> Stream.ofNullable(duplicatePayment).toList(),
                         _ -> neighbours.stream().map(it -> reread(it.order)).toList(),
                         _ -> replacements.values(),
                         _ -> List.of(replaced.order),
@@ -340,6 +343,7 @@ public final class StoredOrder {
         batch.changedRefunds().forEach(it -> stored(it.orderId()).refunds.put(it.id(), it));
         batch.changedDisputes().forEach(it -> disputes.put(it.dispute().id(), it));
         batch.changedWithdrawals().forEach(it -> withdrawals.put(it.id(), it));
+        batch.duplicatePayments().forEach(it -> duplicatePayment = it);
         batch.placedOrders().forEach(it -> replacements.put(it.id(), it));
         return result;
     }

@@ -286,17 +286,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     private void publishAndPay(OfflinePaymentRecorded.Kind kind, long amount, String by) {
         boolean pays = startPaymentIfCovered();
         order.revision().touch();
-        batch.publish(
-                new OfflinePaymentRecorded(
-                        order.id(),
-                        order.version(),
-                        order.customerId(),
-                        kind,
-                        amount,
-                        order.offline().moneyMissing(),
-                        order.offline().surplus(),
-                        by,
-                        batch.now));
+        batch.publish(OrderEvents.moneyRecorded(order, kind, amount, by, batch.now, pays));
         if (pays) {
             new PaymentRules(order, batch).confirmOffline();
         }

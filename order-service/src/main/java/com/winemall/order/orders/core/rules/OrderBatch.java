@@ -50,6 +50,7 @@ public final class OrderBatch {
     final BatchRows<Refund> refunds;
     final BatchRows<OrderDispute> disputes;
     final BatchRows<Withdrawal> withdrawals;
+    final BatchRows<DuplicatePayment> duplicatePayments;
 
     // These two sources return unlocked orders, which are read-only.
     final Source<Order> replacements;
@@ -63,7 +64,6 @@ public final class OrderBatch {
     final List<Order> compensated = new ArrayList<>();
     final List<WithdrawnPayment> withdrawnPayments = new ArrayList<>();
     final List<DestinationChange> destinationChanges = new ArrayList<>();
-    final Map<OrderId, DuplicatePayment> duplicatePayments = new LinkedHashMap<>();
     private final List<ReturnedMoney> refundLedgerEntries = new ArrayList<>();
     private final List<Order> partlyRestocked = new ArrayList<>();
     private final Supplier<ClosedDays> closedDays;
@@ -109,6 +109,12 @@ public final class OrderBatch {
         disputes = new BatchRows<>(all, sources.disputes, OrderDispute::orderId, OrderDispute::key);
         withdrawals =
                 new BatchRows<>(all, sources.withdrawals, Withdrawal::orderId, Withdrawal::id);
+        duplicatePayments =
+                new BatchRows<>(
+                        all,
+                        sources.duplicatePayments,
+                        DuplicatePayment::orderId,
+                        DuplicatePayment::orderId);
         replacements = sources.replacements;
         otherOrders = sources.orders;
         closedDays = sources.closedDays;
@@ -294,7 +300,7 @@ public final class OrderBatch {
     }
 
     public List<DuplicatePayment> duplicatePayments() {
-        return List.copyOf(duplicatePayments.values());
+        return duplicatePayments.changed();
     }
 
     /// Returns the events that the caller adds to the outbox.
@@ -369,6 +375,7 @@ public final class OrderBatch {
             Source<Refund> refunds,
             Source<OrderDispute> disputes,
             Source<Withdrawal> withdrawals,
+            Source<DuplicatePayment> duplicatePayments,
             Source<Order> boxes,
             Source<Order> replacements,
             Source<Order> orders,

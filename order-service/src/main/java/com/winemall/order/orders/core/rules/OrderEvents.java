@@ -7,6 +7,7 @@ import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.Repricing;
 import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.OrderEvent.OfflinePaymentRecorded;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
@@ -28,6 +29,7 @@ import com.winemall.order.orders.core.pricing.Bill;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.refunds.Refund;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -222,6 +224,53 @@ final class OrderEvents {
                 adjustment == null
                         ? new Repricing(0, 0, deliveryForBox).orNull()
                         : adjustment.repricing());
+    }
+
+    /// @param paysOrder whether the money has started the order's payment, which is confirmed
+    ///   itself
+    static OfflinePaymentRecorded moneyRecorded(
+            Order order,
+            OfflinePaymentRecorded.Kind kind,
+            long amount,
+            String by,
+            Instant at,
+            boolean paysOrder) {
+        long missing = order.offline().moneyMissing();
+        long surplus = order.offline().surplus();
+        boolean settlesBalance =
+                kind == OfflinePaymentRecorded.Kind.RECEIVED
+                        && !paysOrder
+                        && missing == 0
+                        && surplus == 0;
+        return new OfflinePaymentRecorded(
+                order.id(),
+                order.version(),
+                order.customerId(),
+                kind,
+                amount,
+                missing,
+                surplus,
+                by,
+                at,
+                null,
+                settlesBalance ? true : null,
+                null);
+    }
+
+    static OfflinePaymentRecorded duplicateRefunded(Order order, long amount, Instant at) {
+        return new OfflinePaymentRecorded(
+                order.id(),
+                order.version(),
+                order.customerId(),
+                OfflinePaymentRecorded.Kind.REPAID,
+                amount,
+                order.offline().moneyMissing(),
+                order.offline().surplus(),
+                "",
+                at,
+                null,
+                null,
+                true);
     }
 
     static @Nullable Long ifPositive(long amount) {

@@ -296,8 +296,13 @@ public record PaymentRules(Order order, OrderBatch batch) {
     }
 
     private void recordDuplicatePayment(long amount, boolean isUnrefunded) {
+        var known = batch.duplicatePayments.find(order);
         batch.duplicatePayments.put(
-                order.id(), new DuplicatePayment(order.id(), amount, isUnrefunded, batch.now));
+                new DuplicatePayment(order.id(), amount, isUnrefunded, batch.now));
+        if (!isUnrefunded && (known == null || known.isUnrefunded())) {
+            order.revision().touch();
+            batch.publish(OrderEvents.duplicateRefunded(order, amount, batch.now));
+        }
     }
 
     /// Applies a confirmed authorisation or capture, before or after the deadline. A payment counts

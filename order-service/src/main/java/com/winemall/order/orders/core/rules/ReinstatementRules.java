@@ -86,7 +86,9 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
                         0,
                         by.name(),
                         batch.now,
-                        successor.id()));
+                        successor.id(),
+                        null,
+                        null));
         batch.place(successor);
         return new Outcome.Placed(successor);
     }

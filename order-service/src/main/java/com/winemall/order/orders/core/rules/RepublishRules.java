@@ -3,10 +3,13 @@ package com.winemall.order.orders.core.rules;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.OrderEvent.OfflinePaymentRecorded;
+import com.winemall.contracts.order.OrderEvent.OfflinePaymentRecorded.Kind;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.Purchase;
 import com.winemall.order.orders.core.billing.Adjustment;
+import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.pricing.LineItem;
@@ -27,11 +30,17 @@ public record RepublishRules(Order order, OrderBatch batch) {
 
     /// Returns the events, the oldest first.
     public List<Republished> events() {
-        var payment = batch.payments.find(order);
-        if (payment == null) {
-            return List.of();
-        }
         List<Republished> events = new ArrayList<>();
+        addOfflineMoney(events);
+        var payment = batch.payments.find(order);
+        if (payment != null) {
+            addProgress(events, payment);
+        }
+        events.sort(Comparator.comparing(Republished::at));
+        return List.copyOf(events);
+    }
+
+    private void addProgress(List<Republished> events, Payment payment) {
         if (order.status().isPaid()) {
             var paidAt = Objects.requireNonNullElse(payment.capturedAt(), payment.updatedAt());
             events.add(new Republished("ORDER_PAID", paidAt, paid(payment, paidAt)));
@@ -48,8 +57,50 @@ public record RepublishRules(Order order, OrderBatch batch) {
         addFulfilment(events);
         addRefunds(events);
         addWithdrawals(events);
-        events.sort(Comparator.comparing(Republished::at));
-        return List.copyOf(events);
+    }
+
+    /// The events state the present balance. Money from before the order was placed belongs to the
+    /// order that it reinstates.
+    private void addOfflineMoney(List<Republished> events) {
+        var ledger = order.offlinePayment();
+        if (ledger == null) {
+            return;
+        }
+        List<OfflinePaymentRecorded> recorded = new ArrayList<>();
+        for (var entry : ledger.entries()) {
+            var kind = entry.kind() == MoneyEntry.Kind.RECEIVED ? Kind.RECEIVED : Kind.REPAID;
+            recorded.add(
+                    OrderEvents.moneyRecorded(
+                            order, kind, entry.amount(), entry.by(), entry.at(), false));
+            if (entry.withdrawnAt() != null) {
+                var by = Objects.requireNonNull(entry.withdrawnBy());
+                recorded.add(
+                        OrderEvents.moneyRecorded(
+                                order,
+                                Kind.WITHDRAWN,
+                                entry.amount(),
+                                by,
+                                entry.withdrawnAt(),
+                                false));
+            }
+        }
+        var duplicate = batch.duplicatePayments.find(order);
+        if (duplicate != null && !duplicate.isUnrefunded()) {
+            recorded.add(
+                    OrderEvents.duplicateRefunded(order, duplicate.amount(), duplicate.foundAt()));
+        }
+        Map<String, Integer> counts = new HashMap<>();
+        for (var event : recorded) {
+            if (event.recordedAt().isAfter(order.placedAt())) {
+                var what = event.paidTwice() == null ? event.kind().name() : "PAID_TWICE";
+                var item = "OFFLINE_PAYMENT_RECORDED " + what + " " + event.amount();
+                events.add(
+                        new Republished(
+                                item + " " + counts.merge(item, 1, Integer::sum),
+                                event.recordedAt(),
+                                event));
+            }
+        }
     }
 
     /// States the bill as it was paid.

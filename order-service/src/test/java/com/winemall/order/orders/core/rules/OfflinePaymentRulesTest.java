@@ -553,6 +553,16 @@ class OfflinePaymentRulesTest {
         assertThat(stored.batch.duplicatePayments())
                 .containsExactly(new DuplicatePayment(ID, TOTAL, false, day(0)));
         assertMoney(PREPARING, 0, 0);
+        assertThat(stored.event(OfflinePaymentRecorded.class))
+                .extracting(
+                        OfflinePaymentRecorded::kind,
+                        OfflinePaymentRecorded::amount,
+                        OfflinePaymentRecorded::paidTwice)
+                .containsExactly(OfflinePaymentRecorded.Kind.REPAID, TOTAL, true);
+
+        var refunded = (PaymentProvider.Intent) provider.find(stored.payment.charge());
+        stored.change(it -> it.payment().applyProviderRecord(refunded));
+        assertThat(stored.batch.events()).as("after the webhook about the refund").isEmpty();
     }
 
     @Test
