@@ -1,5 +1,6 @@
+import type { Api } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
-import { day, time } from "../../common/format";
+import { day, money, time } from "../../common/format";
 import { useLoaded } from "../../common/useLoaded";
 import { Section } from "../Section";
 import { text } from "../text";
@@ -12,13 +13,19 @@ export function StaffActions({ id }: { id: string }) {
   if (!actions?.length) return null;
   return (
     <Section title={text.staffActions.title}>
-      {actions.map(({ at, by, subject, status }) => (
+      {actions.map(({ at, by, ...action }) => (
         <p>
           <span class="soft">{`${day(at)}, ${time(at)}`}</span> <strong>{by}</strong>
-          {text.colon}{" "}
-          {subject === "STATUS" ? text.orderStates[status] : text.staffActions[subject]}
+          {text.colon} {describe(action)}
         </p>
       ))}
     </Section>
   );
+}
+
+function describe({ subject, status, packing, refund }: Omit<Api["StaffAction"], "at" | "by">) {
+  const words = text.staffActions;
+  if (subject === "STATUS") return text.orderStates[status];
+  if (refund) return words.refunded({ amount: money(refund) });
+  return packing ? words.packing[packing] : words[subject];
 }

@@ -5,6 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.changes.StaffAction.Subject;
+import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlArrays;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -47,12 +49,16 @@ class StaffActionRepository implements OrderBatchListener {
             return;
         }
         var ids = subjects.keySet();
+        var refunds =
+                batch.changedRefunds().stream()
+                        .collect(Collectors.toMap(Refund::orderId, Refund::amount, Long::sum));
         involvement.report(involvementTimes(batch));
         jdbc.sql(
                         """
-                        insert into staff_action (order_id, at, staff_id, staff_name, subject, status)
-                        select id, :now, :staff, :name, subject, status
-                        from unnest(:ids::uuid[], :subjects::text[]) as changed (id, subject)
+                        insert into staff_action (order_id, at, staff_id, staff_name, subject, status, packing, refund)
+                        select id, :now, :staff, :name, subject, status, changed.packing, changed.refund
+                        from unnest(:ids::uuid[], :subjects::text[], :packing::text[], :refunds::bigint[])
+                            as changed (id, subject, packing, refund)
                         join customer_order using (id)
                         """)
                 .param("now", utc(clock.instant()))
@@ -60,6 +66,8 @@ class StaffActionRepository implements OrderBatchListener {
                 .param("name", staff.name())
                 .param("ids", SqlArrays.texts(ids, OrderId::value))
                 .param("subjects", SqlArrays.texts(ids, subjects::get))
+                .param("packing", SqlArrays.texts(ids, batch::packingStepOf))
+                .param("refunds", SqlArrays.texts(ids, refunds::get))
                 .update();
     }
 
@@ -94,7 +102,7 @@ class StaffActionRepository implements OrderBatchListener {
     List<StaffAction> newestFirst(OrderId order) {
         return jdbc.sql(
                         """
-                        select at, staff_name as by, subject, status from staff_action
+                        select at, staff_name as by, subject, status, packing, refund from staff_action
                         where order_id = :order
                         order by number desc
                         limit :max

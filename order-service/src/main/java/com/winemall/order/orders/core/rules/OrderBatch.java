@@ -6,6 +6,7 @@ import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.billing.DestinationChange;
 import com.winemall.order.orders.core.fulfilment.ClosedDays;
+import com.winemall.order.orders.core.fulfilment.PackingStep;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.payments.DuplicatePayment;
 import com.winemall.order.orders.core.payments.Payment;
@@ -60,6 +61,7 @@ public final class OrderBatch {
     final List<ExtendHold> commands = new ArrayList<>();
     final Map<OrderId, Payment> requestedPaymentSteps = new LinkedHashMap<>();
     final List<Refund> requestedRefunds = new ArrayList<>();
+    final Map<OrderId, PackingStep> packingSteps = new HashMap<>();
     final List<Order> paid = new ArrayList<>();
     final List<Order> compensated = new ArrayList<>();
     final List<WithdrawnPayment> withdrawnPayments = new ArrayList<>();
@@ -242,6 +244,11 @@ public final class OrderBatch {
     /// notified.
     public List<Order> ordersToNotifyAbout() {
         return orders.values().stream().filter(it -> it.revision().needsNotification()).toList();
+    }
+
+    /// Returns the order's last packing step in this batch, or null if it has had none.
+    public @Nullable PackingStep packingStepOf(OrderId order) {
+        return packingSteps.get(order);
     }
 
     public List<Payment> changedPayments() {

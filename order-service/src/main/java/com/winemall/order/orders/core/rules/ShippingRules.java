@@ -5,6 +5,7 @@ import com.winemall.contracts.order.OrderEvent.DeliveryUndone;
 import com.winemall.contracts.order.OrderEvent.OrderDelivered;
 import com.winemall.contracts.order.OrderEvent.ShipmentUndone;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.fulfilment.PackingStep;
 import com.winemall.order.orders.core.fulfilment.Shipment;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
@@ -43,6 +44,7 @@ public record ShippingRules(Order order, OrderBatch batch) {
         }
         if (order.handover().packedAt() == null) {
             order.dispatch().setPacked(true);
+            batch.packingSteps.put(order.id(), PackingStep.PACKED);
         }
         return new Outcome.Done(order);
     }
@@ -50,6 +52,7 @@ public record ShippingRules(Order order, OrderBatch batch) {
     void sendToCellar() {
         if (order.dispatch().awaitsCellar()) {
             order.dispatch().setSentToCellar(true);
+            batch.packingSteps.put(order.id(), PackingStep.SENT_TO_CELLAR);
         }
     }
 
@@ -58,6 +61,7 @@ public record ShippingRules(Order order, OrderBatch batch) {
         var outcome = unpack();
         if (outcome instanceof Outcome.Done && order.handover().sentToCellarAt() != null) {
             order.dispatch().setSentToCellar(false);
+            batch.packingSteps.put(order.id(), PackingStep.TAKEN_FROM_CELLAR);
         }
         return outcome;
     }
@@ -68,6 +72,7 @@ public record ShippingRules(Order order, OrderBatch batch) {
         }
         if (order.handover().packedAt() != null) {
             order.dispatch().setPacked(false);
+            batch.packingSteps.put(order.id(), PackingStep.UNPACKED);
         }
         return new Outcome.Done(order);
     }
