@@ -14,6 +14,8 @@ import com.winemall.settings.ShopSettings;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +44,9 @@ public record InvoicedOrder(
         boolean test,
         @Nullable OfflinePayment offlinePayment,
         PriceTerms priceTerms) {
+
+    /// Splitting VAT or a discount anew can move this many minor units to an untouched line.
+    private static final long ROUNDING_MAX = 2;
 
     private static final Messages TEXTS = Messages.named("orders");
 
@@ -142,6 +147,25 @@ public record InvoicedOrder(
             add(Invoice.Kind.INVOICE, Invoice.Reason.BUYER_CHANGE, last, charged, 1);
         }
 
+        /// Adds the lines that only have a rounding difference to the largest line.
+        private static List<Booking.Line> withoutRoundingLines(List<Booking.Line> lines) {
+            List<Booking.Line> shown = new ArrayList<>(lines);
+            int largest =
+                    lines.indexOf(
+                            Collections.max(
+                                    lines, Comparator.comparingLong(it -> Math.abs(it.amount()))));
+            var rounding =
+                    lines.stream()
+                            .filter(it ->
+                                    !it.equals(lines.get(largest))
+                                            && it.units() == 0
+                                            && Math.abs(it.amount()) <= ROUNDING_MAX)
+                            .toList();
+            shown.set(largest, rounding.stream().reduce(lines.get(largest), Writer::sum));
+            shown.removeAll(rounding);
+            return shown;
+        }
+
         private static Booking.Line sum(Booking.Line a, Booking.Line b) {
             return new Booking.Line(
                     a.subject(), a.units() + b.units(), a.amount() + b.amount(), a.vat() + b.vat());
@@ -183,7 +207,9 @@ public record InvoicedOrder(
                             order.delivery(),
                             booking.orderId().number(),
                             new Invoice.Payment(booking.method(), dayOfMoney(reason, booking)),
-                            lines.stream().map(it -> line(it, sign, cases, language)).toList(),
+                            withoutRoundingLines(lines).stream()
+                                    .map(it -> line(it, sign, cases, language))
+                                    .toList(),
                             Invoice.Tax.of(
                                     booking.vatPercent(),
                                     booking.isExport(),

@@ -93,6 +93,25 @@ class InvoicedOrderTest {
     }
 
     @Test
+    void a_credit_note_has_no_line_for_a_wine_whose_rounding_has_changed() {
+        var rioja = new Wine(new ProductId(new UUID(0, 2)), LocalizedText.of("Rioja"), 999, 1);
+        var chablis = new Wine(new ProductId(new UUID(0, 3)), LocalizedText.of("Chablis"), 999, 1);
+        book(Kind.PAYMENT, ON, 3);
+        book(
+                Kind.REFUND,
+                ON,
+                List.of(
+                        new Booking.Line(rioja, 0, 0, -1),
+                        new Booking.Line(BAROLO, -1, -1_200, -199),
+                        new Booking.Line(chablis, 0, 1, 0)));
+
+        issue();
+
+        assertThat(issued.getLast().content().lines())
+                .containsExactly(Invoice.Line.wine("바롤로", 1, 1, 1_200, 1_199, 200));
+    }
+
+    @Test
     void an_order_that_was_paid_while_invoices_were_off_gets_no_document() {
         book(Kind.PAYMENT, ON.minusSeconds(1), 3);
         book(Kind.CORRECTION, ON.plusSeconds(1), -3);
@@ -224,6 +243,10 @@ class InvoicedOrderTest {
     }
 
     private void book(Kind kind, Instant at, int units) {
+        book(kind, at, List.of(new Booking.Line(BAROLO, units, 1_200L * units, 200L * units)));
+    }
+
+    private void book(Kind kind, Instant at, List<Booking.Line> lines) {
         bookings.add(
                 new Booking(
                         at,
@@ -237,7 +260,7 @@ class InvoicedOrderTest {
                         new BigDecimal(20),
                         hasZoneVat,
                         false,
-                        List.of(new Booking.Line(BAROLO, units, 1_200L * units, 200L * units))));
+                        lines));
     }
 
     private List<String> issue() {
