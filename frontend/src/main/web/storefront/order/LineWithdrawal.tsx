@@ -2,7 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { orderTexts } from "../../messages/later";
-import type { Order, OrderLine, WithdrawalReason, Withdrawals } from "../../common/api";
+import type { Order, OrderLine, Quote, WithdrawalReason, Withdrawals } from "../../common/api";
 import { now } from "../../common/clock";
 import { Failure } from "../../common/Failure";
 import { longDay, money } from "../../common/format";
@@ -35,19 +35,11 @@ export function LineWithdrawal({ order, reload, line, of }: Props) {
   const text = orderTexts.withdrawal;
   const [reason, setReason] = useState<WithdrawalReason>("CHANGED_MIND");
   const cancellation = useAction();
-  const isInShop = ["PREPARING", "READY"].includes(order.status);
-  const afterReturn = reason === "CHANGED_MIND" ? text.detail : text.merchantFault;
-  const explain = isInShop ? text.inShop.detail : afterReturn;
-  const requested = of.data?.withdrawals.filter(
-    ({ productId, status }) => productId === line.productId && status === "REQUESTED",
-  );
-  if (!requested) return null;
+  const inShop = isInShop(order);
+  if (!of.data) return null;
 
-  const left = line.quantity - requested.reduce((sum, { quantity }) => sum + quantity, 0);
-  // There is no deadline until the delivery has been recorded.
-  const until = of.data?.until;
-  const lastDay = until && longDay(Date.parse(until) - 1);
-  const isPast = (end?: string) => !!end && now() >= Date.parse(end);
+  const requested = requestedOf(line, of.data);
+  const left = returnableUnits(order, line, of.data);
   const cancelWithdrawal = (id: string) =>
     call("DELETE", apiPath("/api/withdrawals/{id}", { id })).then(async () => {
       await Promise.all([of.reload(), reload()]);
@@ -57,7 +49,7 @@ export function LineWithdrawal({ order, reload, line, of }: Props) {
       {requested.map(({ id, quantity, reason: stated, late }) => (
         <div class="notice stack" key={id}>
           <p>
-            {isInShop || late
+            {inShop || late
               ? text.recorded({
                   units: messages.units({ count: quantity, pack: line.packSize ?? 1 }),
                 })
@@ -76,48 +68,78 @@ export function LineWithdrawal({ order, reload, line, of }: Props) {
       ))}
 
       <Failure of={cancellation.problem} />
-      {!isPast(of.data?.lateRequestsUntil) && !order.refunded && !order.replaces && left > 0 && (
+      {left > 0 && (
         <ReduceLineButton
           order={order}
           line={line}
           max={left}
           initial={Math.min(left, singlesOf(order, line) || left)}
-          label={isInShop ? text.inShop.button : text.button}
-          confirm={isInShop ? text.inShop.confirm : text.confirm}
-          title={(isInShop ? text.inShop.title : text.title)({ wine: orderedTitleOf(line) })}
+          label={inShop ? text.inShop.button : text.button}
+          confirm={inShop ? text.inShop.confirm : text.confirm}
+          title={(inShop ? text.inShop.title : text.title)({ wine: orderedTitleOf(line) })}
           cancelLabel={text.keep}
           withdrawalReason={reason}
-          fields={
-            !isInShop && (
-              <WithdrawalReasonField
-                label={text.why}
-                names={text.reasons}
-                value={reason}
-                onChange={setReason}
-              />
-            )
-          }
+          fields={<ReasonField order={order} value={reason} onChange={setReason} />}
           action={async (units) => {
             const body = { ...units, reason };
             await call("POST", apiPath("/api/orders/{id}/withdrawals", { id: order.id }), { body });
             await Promise.all([of.reload(), reload()]);
           }}
         >
-          {(quote) =>
-            // A late request may be declined, so it is promised no refund.
-            lastDay && isPast(until) ? (
-              <p>{text.late({ day: lastDay })}</p>
-            ) : (
-              <>
-                <p>
-                  {refundsNothing(quote) ? text.noRefund : explain({ refund: money(quote.refund) })}
-                </p>
-                {lastDay && <p>{text.until({ day: lastDay })}</p>}
-              </>
-            )
-          }
+          {(quote) => (
+            <WithdrawalOutcome order={order} until={of.data?.until} reason={reason} quote={quote} />
+          )}
         </ReduceLineButton>
       )}
+    </>
+  );
+}
+
+export const isInShop = ({ status }: Order) => ["PREPARING", "READY"].includes(status);
+
+const isPast = (end?: string) => !!end && now() >= Date.parse(end);
+
+const requestedOf = (line: OrderLine, { withdrawals }: Withdrawals) =>
+  withdrawals.filter((it) => it.productId === line.productId && it.status === "REQUESTED");
+
+/** Returns the units of a line for which the customer can still request a return. */
+export function returnableUnits(order: Order, line: OrderLine, of?: Withdrawals): number {
+  if (!of || isPast(of.lateRequestsUntil) || order.refunded || order.replaces) return 0;
+  return line.quantity - requestedOf(line, of).reduce((sum, { quantity }) => sum + quantity, 0);
+}
+
+type ReasonProps = {
+  order: Order;
+  value: WithdrawalReason;
+  onChange: (reason: WithdrawalReason) => void;
+};
+
+/** Asks for the reason, unless the wine is still in the shop and can have no known fault. */
+export function ReasonField({ order, ...field }: ReasonProps) {
+  const { why, reasons } = orderTexts.withdrawal;
+  return isInShop(order) ? null : <WithdrawalReasonField label={why} names={reasons} {...field} />;
+}
+
+type OutcomeProps = {
+  order: Order;
+  /** The end of the withdrawal period. There is none until the delivery has been recorded. */
+  until: string | undefined;
+  reason: WithdrawalReason;
+  quote: Quote;
+};
+
+/** Says what to do with the wine, and what will be refunded. */
+export function WithdrawalOutcome({ order, until, reason, quote }: OutcomeProps) {
+  const text = orderTexts.withdrawal;
+  const lastDay = until && longDay(Date.parse(until) - 1);
+  // A late request may be declined, so it is promised no refund.
+  if (lastDay && isPast(until)) return <p>{text.late({ day: lastDay })}</p>;
+  const afterReturn = reason === "CHANGED_MIND" ? text.detail : text.merchantFault;
+  const explain = isInShop(order) ? text.inShop.detail : afterReturn;
+  return (
+    <>
+      <p>{refundsNothing(quote) ? text.noRefund : explain({ refund: money(quote.refund) })}</p>
+      {lastDay && <p>{text.until({ day: lastDay })}</p>}
     </>
   );
 }

@@ -18,6 +18,7 @@ import { CancelLineButton } from "./CancelLineButton";
 import { hasEnded, unitsOf } from "../../common/orderFacts";
 import { LineWithdrawal, useWithdrawals } from "./LineWithdrawal";
 import { Invoices } from "./Invoices";
+import { OrderWithdrawal } from "./OrderWithdrawal";
 import { OrderAgain } from "./OrderAgain";
 import { OrderedCase } from "./OrderedCase";
 import type { OrderProps } from "./OrderProps";
@@ -69,6 +70,7 @@ export function OrderSummary({
       {canCancelLines && !!order.minimumBottles && (
         <p class="soft">{offerTexts.keepsMinimum({ count: order.minimumBottles })}</p>
       )}
+      <OrderWithdrawal order={order} reload={reload} of={withdrawals} />
       {isReturnOwed && <p class="notice">{orderTexts.withdrawal.refundedInAdvance}</p>}
       {order.replaces && (
         <p class="notice">

@@ -472,12 +472,20 @@ final class Samples {
         add(
                 Topics.ORDER_EVENTS,
                 new OrderEvent.WithdrawalRequested(
-                        ORDER, 7, CUSTOMER, returned, AT, null, null, null));
+                        ORDER, 7, CUSTOMER, returned, AT, null, null, null, null));
         add(
                 Topics.ORDER_EVENTS,
                 "damaged",
                 new OrderEvent.WithdrawalRequested(
-                        ORDER, 7, CUSTOMER, returned, AT, WithdrawalReason.DAMAGED, null, null));
+                        ORDER,
+                        7,
+                        CUSTOMER,
+                        returned,
+                        AT,
+                        WithdrawalReason.DAMAGED,
+                        null,
+                        null,
+                        null));
         add(
                 Topics.ORDER_EVENTS,
                 new OrderEvent.WithdrawalEnded(
@@ -507,7 +515,8 @@ final class Samples {
                         AT,
                         null,
                         555_000L,
-                        new Repricing(45_000, 0, 0)));
+                        new Repricing(45_000, 0, 0),
+                        List.of(returned)));
         add(
                 Topics.ORDER_EVENTS,
                 "received",

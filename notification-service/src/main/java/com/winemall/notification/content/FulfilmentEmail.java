@@ -75,13 +75,15 @@ public sealed interface FulfilmentEmail extends EmailContent.AboutOrder {
     ///
     /// @param defect the reported defect, or null for a change of mind
     /// @param refund the refund to expect; absent if the return is already settled
+    /// @param moreLines the other wines of the same request
     record WithdrawalConfirmed(
             OrderId orderId,
             Line line,
             Instant requestedAt,
             @Nullable WithdrawalReason defect,
             @Nullable Amount refund,
-            @Nullable RepricingReasons repricing)
+            @Nullable RepricingReasons repricing,
+            @Nullable List<Line> moreLines)
             implements FulfilmentEmail {
 
         /// Whether the remaining items lose as much as the returned ones cost.

@@ -105,7 +105,8 @@ final class OrderEmailFactory {
                                             ? it.reason()
                                             : null,
                                     amountIfAny(it.refund()),
-                                    RepricingReasons.of(it.repricing())));
+                                    RepricingReasons.of(it.repricing()),
+                                    it.moreLines() == null ? null : lines(it.moreLines())));
             case OrderEvent.WithdrawalEnded it ->
                     new ToCustomer(
                             it.customerId(),

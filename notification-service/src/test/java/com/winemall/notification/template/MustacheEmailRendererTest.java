@@ -83,7 +83,7 @@ class MustacheEmailRendererTest {
         var line = new Line(LocalizedText.of("Barolo", "바롤로"), new Amount(600_000), 2, 6);
         var confirmed =
                 new FulfilmentEmail.WithdrawalConfirmed(
-                        ORDER, line, Instant.parse("2026-12-04T05:07:00Z"), null, null, null);
+                        ORDER, line, Instant.parse("2026-12-04T05:07:00Z"), null, null, null, null);
         var rejected =
                 new FulfilmentEmail.WithdrawalEnded(
                         ORDER, line, true, "It was opened.", null, null, null);
@@ -1193,6 +1193,18 @@ class MustacheEmailRendererTest {
     }
 
     @Test
+    void the_confirmation_of_a_return_lists_all_of_its_wines() {
+        var barolo = new Line(LocalizedText.of("Barolo"), new Amount(20_000), 2, null);
+        var rioja = new Line(LocalizedText.of("Rioja"), new Amount(10_000), 1, null);
+        var content =
+                new FulfilmentEmail.WithdrawalConfirmed(
+                        ORDER, barolo, DUE, null, new Amount(50_000), null, List.of(rioja));
+
+        assertThat(RENDERER.render(claimed(content, JANE)).text())
+                .contains("Barolo, 2 bottles", "Rioja, 1 bottle", "Expected refund: ₩50,000");
+    }
+
+    @Test
     void an_email_about_a_sale_also_has_the_merchants_name_for_it() {
         var offer = new OfferEmail.AllocationWithdrawn("Spring", LocalizedText.of("Gaja", "가야"));
 
@@ -1236,10 +1248,10 @@ class MustacheEmailRendererTest {
         var lost = RepricingReasons.of(new Repricing(18_000, 0, 0));
         var nothing =
                 new FulfilmentEmail.WithdrawalConfirmed(
-                        ORDER, line, DUE, null, new Amount(0), lost);
+                        ORDER, line, DUE, null, new Amount(0), lost, null);
         var less =
                 new FulfilmentEmail.WithdrawalConfirmed(
-                        ORDER, line, DUE, null, new Amount(16_000), lost);
+                        ORDER, line, DUE, null, new Amount(16_000), lost, null);
         var received =
                 new FulfilmentEmail.WithdrawalEnded(ORDER, line, true, null, true, lost, null);
 
@@ -1258,8 +1270,9 @@ class MustacheEmailRendererTest {
         var line = PAYMENT_REQUEST.lines().getFirst();
         var leaking =
                 new FulfilmentEmail.WithdrawalConfirmed(
-                        ORDER, line, DUE, WithdrawalReason.DAMAGED, null, null);
-        var unwanted = new FulfilmentEmail.WithdrawalConfirmed(ORDER, line, DUE, null, null, null);
+                        ORDER, line, DUE, WithdrawalReason.DAMAGED, null, null, null);
+        var unwanted =
+                new FulfilmentEmail.WithdrawalConfirmed(ORDER, line, DUE, null, null, null, null);
 
         assertThat(write(leaking, JANE).text())
                 .contains("Reason: The wine arrived broken or leaking.", "at our expense")

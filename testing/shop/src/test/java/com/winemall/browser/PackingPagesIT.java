@@ -312,6 +312,39 @@ class PackingPagesIT extends ConsoleTest {
     }
 
     @Test
+    void a_customer_returns_a_whole_order_in_one_dialog() {
+        var order = paid(DELIVERY);
+        merchant.post(order.path() + "/packing", Map.of());
+        merchant.post(
+                order.path() + "/shipment",
+                Map.of("carrier", "CJ", "trackingNumber", "600000000077"));
+        merchant.post(order.path() + "/refunds", Map.of("amount", 1_000, "reason", "Late"));
+        var line = openMerlotOf(order);
+        saveScreenshot("money-order"); // TMP
+        button("Return all items").click();
+        assertThat(dialog()).containsText("we will refund %,d won".formatted(order.total()));
+        saveScreenshot("money-dialog");
+        page.setViewportSize(390, 760);
+        page.screenshot(
+                new com.microsoft.playwright.Page.ScreenshotOptions()
+                        .setPath(java.nio.file.Path.of("target/screenshots/money-phone.png")));
+        page.setViewportSize(1280, 800); // TMP
+        confirm();
+
+        assertThat(line).containsText("You are returning 2 bottles");
+        assertThat(button("Return all items")).hasCount(0);
+        assertThat(merchant.read(order.path() + "/withdrawals").findValuesAsString("quantity"))
+                .containsExactly("2", "1");
+        customer.awaitEmails("WITHDRAWAL_CONFIRMED");
+        saveScreenshot("money-after"); // TMP
+
+        openAs("SUPPORT", "/console/orders/" + order.id());
+        assertThat(page.getByText("packed the order")).isVisible();
+        assertThat(page.getByText("handled a refund of 1,000 won").first()).isVisible();
+        saveScreenshot("money-console"); // TMP
+    }
+
+    @Test
     void a_withdrawal_holds_a_packed_order_until_staff_refund_its_bottles() {
         var order = paid(DELIVERY);
         merchant.post(order.path() + "/packing", Map.of());

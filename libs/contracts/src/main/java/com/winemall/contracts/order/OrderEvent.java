@@ -451,6 +451,7 @@ public sealed interface OrderEvent extends Message {
     /// @param refund what this return adds to the refund of the earlier open ones, in minor units;
     ///   absent if the event is republished after the return was settled
     /// @param repricing why the refund is less than the price of the units; absent if it is not
+    /// @param moreLines the other wines of the same request; absent if there are none
     record WithdrawalRequested(
             OrderId orderId,
             long version,
@@ -459,7 +460,8 @@ public sealed interface OrderEvent extends Message {
             Instant requestedAt,
             @Nullable WithdrawalReason reason,
             @Nullable Long refund,
-            @Nullable Repricing repricing)
+            @Nullable Repricing repricing,
+            @Nullable List<PricedLine> moreLines)
             implements OrderEvent {}
 
     /// A withdrawal has ended without a refund.

@@ -56,6 +56,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -270,7 +271,7 @@ final class Timeline {
             }
             case OrderAddedToBox it -> append(TimelineCode.ADDED_TO_BOX, it.boxId().number());
             // Each withdrawal gets an entry, even if it equals the one before it.
-            case WithdrawalRequested it -> entries.add(withdrawalRequested(it));
+            case WithdrawalRequested it -> withdrawalRequested(it);
             case WithdrawalEnded it -> entries.add(withdrawalEnded(it));
             case OrderCollected _ -> append(TimelineCode.COLLECTED);
             case OrderDelivered _ -> append(TimelineCode.DELIVERED);
@@ -341,10 +342,19 @@ final class Timeline {
         entries.add(entry);
     }
 
-    private TimelineEntry withdrawalRequested(WithdrawalRequested request) {
-        var line = request.line();
-        return entry(TimelineCode.WITHDRAWAL_REQUESTED, line.quantity(), texts.of(line.title()))
-                .followedBy(texts.expectedRefund(request.refund(), request.repricing()));
+    /// Each wine gets an entry, and the last one states the refund for all of them.
+    private void withdrawalRequested(WithdrawalRequested request) {
+        List<PricedLine> lines = new ArrayList<>(List.of(request.line()));
+        lines.addAll(Objects.requireNonNullElse(request.moreLines(), List.of()));
+        lines.forEach(it ->
+                entries.add(
+                        entry(
+                                TimelineCode.WITHDRAWAL_REQUESTED,
+                                it.quantity(),
+                                texts.of(it.title()))));
+        entries.add(
+                entries.removeLast()
+                        .followedBy(texts.expectedRefund(request.refund(), request.repricing())));
     }
 
     private TimelineEntry withdrawalEnded(WithdrawalEnded ended) {

@@ -138,7 +138,9 @@ class SagaArchiveRepositoryIT {
         var left = List.of(new AdjustedLine(WINE, 1, 0));
 
         archiveAfter(91);
-        handle(new WithdrawalRequested(id, 5, order.customerId(), BOTTLE, now, null, null, null));
+        handle(
+                new WithdrawalRequested(
+                        id, 5, order.customerId(), BOTTLE, now, null, null, null, null));
         archiveAfter(91);
         var adjusted =
                 handle(

@@ -260,7 +260,8 @@ class TimelineIT {
         mall.publish(new OrderEvent.OrderDelivered(id, 6, customer, now));
         mall.publish(new OrderEvent.DeliveryUndone(id, 7, customer, now));
         mall.publish(
-                new OrderEvent.WithdrawalRequested(id, 8, customer, line, now, null, null, null));
+                new OrderEvent.WithdrawalRequested(
+                        id, 8, customer, line, now, null, null, null, null));
         mall.publish(
                 new OrderEvent.WithdrawalEnded(
                         id, 9, customer, line, true, "It was opened.", now, null, null, null));

@@ -138,6 +138,31 @@ class WithdrawalController {
                                                         WithdrawalReason.CHANGED_MIND))));
     }
 
+    /// @param id the order ID
+    @Operation(
+            summary = "Return a whole order",
+            description =
+                    """
+                    Requests a return of all units that are not in an open return yet, under the
+                    same rules as for one wine. Each wine gets a return of its own, and the customer
+                    gets one confirmation. Returns all returns of the order.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @CustomerAction
+    @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 NOT_FOUND", "409 NOT_WITHDRAWABLE"})
+    @PostMapping("/api/orders/{id}/withdrawals/all")
+    @ResponseStatus(HttpStatus.CREATED)
+    Withdrawals requestAll(
+            Caller caller, @PathVariable UUID id, @Valid @RequestBody WholeOrderReturn body) {
+        var reason = Objects.requireNonNullElse(body.reason(), WithdrawalReason.CHANGED_MIND);
+        withdrawalOrThrow(
+                orderChanges.change(
+                        new OrderId(id),
+                        order -> order.customerId().equals(caller.id()),
+                        it -> it.withdrawals().requestAll(reason)));
+        return listForOrder(caller, id);
+    }
+
     /// @param status the return status to filter by
     /// @param awaited true to list all returns not yet received, regardless of status, including
     ///   those refunded in advance
@@ -261,6 +286,11 @@ class WithdrawalController {
             @Min(1) @Max(999) int quantity,
             @Nullable WithdrawalReason reason)
             implements StrictBody {}
+
+    /// A request to return all that is left of an order.
+    ///
+    /// @param reason the return reason; defaults to `CHANGED_MIND`
+    record WholeOrderReturn(@Nullable WithdrawalReason reason) implements StrictBody {}
 
     /// A request to decline a return.
     ///

@@ -25,20 +25,8 @@ class DiscountsIT extends Journey {
     @Test
     void an_order_gets_the_quoted_case_discount_and_keeps_it_when_the_rule_is_edited() {
         var wine = merchant.addWine(24);
-        var rule =
-                Map.of(
-                        "name",
-                        Map.of("en", "Any twelve"),
-                        "percent",
-                        10,
-                        "minimumBottles",
-                        12,
-                        "wines",
-                        Map.of("types", List.of(), "productIds", List.of(wine.id())));
-        var path =
-                "/api/discount-rules/"
-                        + merchant.post("/api/discount-rules", rule).get("id").asString();
-        merchant.afterTest(() -> merchant.login().delete(path).expect(204));
+        var rule = anyTwelveOf(wine);
+        var path = addRule(rule);
         long discounted = 12 * PRICE * 9 / 10;
 
         assertThat(quote(wine, 10).at("/next/bottles").asInt()).isEqualTo(2);
@@ -51,6 +39,27 @@ class DiscountsIT extends Journey {
         assertThat(order.total()).isEqualTo(discounted);
         assertThat(order.read().at("/savings/0/name/en").asString()).isEqualTo("Any twelve");
         assertThat(charged()).isEqualTo(discounted);
+    }
+
+    @Test
+    void the_bottles_that_a_customer_keeps_get_the_whole_percentage_of_their_code() {
+        var wine = merchant.addWine(12);
+        addRule(anyTwelveOf(wine));
+        var code =
+                merchant.addDiscountCode(
+                        1, Map.of("discount", Map.of("type", "PERCENT", "value", 7)));
+        var order = shop.newShopper().order(wine, 12, Map.of("promoCode", code)).pay();
+        long paid = order.total();
+
+        order.customer()
+                .login()
+                .post(order.path() + "/cancellation", Map.of("lines", List.of(wine.line(3))))
+                .expect(200);
+
+        long nine = 9 * PRICE * 93 / 100;
+        awaitRefund(paid - nine);
+        assertThat(order.total()).isEqualTo(nine);
+        order.customer().awaitEmails("ORDER_REFUNDED");
     }
 
     @Test
@@ -109,6 +118,27 @@ class DiscountsIT extends Journey {
         merchant.awaitStock(white, available(whitesLeft));
         assertThat(merchant.read("/api/mixed-cases/" + caseId).get("available").asInt()).isZero();
         assertThat(charged()).isEqualTo(sold.stream().mapToLong(Purchase::price).sum());
+    }
+
+    private static Map<String, Object> anyTwelveOf(Wine wine) {
+        return Map.of(
+                "name",
+                Map.of("en", "Any twelve"),
+                "percent",
+                10,
+                "minimumBottles",
+                12,
+                "wines",
+                Map.of("types", List.of(), "productIds", List.of(wine.id())));
+    }
+
+    /// Returns the path of the rule, which is deleted after the test.
+    private String addRule(Map<String, Object> rule) {
+        var path =
+                "/api/discount-rules/"
+                        + merchant.post("/api/discount-rules", rule).get("id").asString();
+        merchant.afterTest(() -> merchant.login().delete(path).expect(204));
+        return path;
     }
 
     private JsonNode quote(Wine wine, int bottles) {

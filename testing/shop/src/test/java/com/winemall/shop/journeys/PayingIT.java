@@ -6,6 +6,7 @@ import static com.winemall.shop.Wine.PRICE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.audit.AuditRule;
 import com.winemall.shop.BankStatement;
 import com.winemall.shop.Order;
 import com.winemall.shop.Wine;
@@ -153,6 +154,27 @@ class PayingIT extends Journey {
         order.awaitStatus("PREPARING").customer().awaitEmails("ORDER_PAID");
         assertThat(merchant.stockOf(wine)).isEqualTo(available(0));
         assertThat(charged()).isZero();
+    }
+
+    @Test
+    void each_part_of_a_transfer_and_each_correction_has_the_email_that_the_audit_expects() {
+        var order = orderToPayByTransfer(merchant.addWine(1));
+
+        record(order, "RECEIVED", 1_000);
+        record(order, "RECEIVED", PRICE - 1_000);
+        order.awaitStatus("PREPARING");
+        var mistake = record(order, "RECEIVED", 500);
+        merchant.login().delete(order.path() + "/money-entries/" + mistake).expect(200);
+        record(order, "RECEIVED", 1_000);
+        record(order, "REPAID", 1_000);
+
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(shop.emailsTo(order.customer().address()))
+                                .filteredOn("OFFLINE_PAYMENT_RECORDED"::equals)
+                                .hasSize(5));
+        shop.advanceClock(AuditRule.PROGRESS_HAS_EMAIL.grace().plusMinutes(1));
+        shop.assertAuditHolds();
     }
 
     @Test
@@ -320,6 +342,24 @@ class PayingIT extends Journey {
     private void assertOutdated(String email) {
         assertThat(outcomeOf(merchant.login().post(email + "/resend", Map.of())))
                 .isEqualTo("EMAIL_OUTDATED");
+    }
+
+    private UUID record(Order order, String kind, long amount) {
+        var id = UUID.randomUUID();
+        merchant.post(
+                order.path() + "/money-entries",
+                Map.of(
+                        "id",
+                        id,
+                        "kind",
+                        kind,
+                        "means",
+                        "TRANSFER",
+                        "amount",
+                        amount,
+                        "acceptDifference",
+                        true));
+        return id;
     }
 
     private Order orderToPayByTransfer(Wine wine) {

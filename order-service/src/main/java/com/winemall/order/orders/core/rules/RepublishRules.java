@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -204,14 +205,26 @@ public record RepublishRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// A withdrawal that was received in parts has several rows with the same time.
+    /// A request has several rows with the same time if it names several wines, or was received in
+    /// parts.
     private void addWithdrawals(List<Republished> events) {
         var rules = new WithdrawalRules(order, batch);
         batch.withdrawals.of(order).stream()
                 .collect(Collectors.groupingBy(Withdrawal::requestedAt))
                 .forEach((at, parts) -> {
                     var first = parts.getFirst();
-                    int quantity = parts.stream().mapToInt(Withdrawal::quantity).sum();
+                    var units =
+                            parts.stream()
+                                    .collect(
+                                            Collectors.toMap(
+                                                    Withdrawal::productId,
+                                                    Withdrawal::quantity,
+                                                    Integer::sum,
+                                                    LinkedHashMap::new))
+                                    .entrySet()
+                                    .stream()
+                                    .map(it -> new OrderLine(it.getKey(), it.getValue()))
+                                    .toList();
                     var open = rules.requested();
                     var earlier =
                             open.stream().filter(it -> it.requestedAt().isBefore(at)).toList();
@@ -220,7 +233,7 @@ public record RepublishRules(Order order, OrderBatch batch) {
                                     "WITHDRAWAL_CONFIRMED " + at.toEpochMilli(),
                                     at,
                                     rules.confirmation(
-                                            new OrderLine(first.productId(), quantity),
+                                            units,
                                             first.reason(),
                                             at,
                                             open.containsAll(parts) ? earlier : null)));

@@ -10,6 +10,7 @@ import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.billing.Quote;
 import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.pricing.LineSplit;
 import com.winemall.order.orders.core.refunds.Withdrawal;
 import com.winemall.order.orders.core.refunds.Withdrawal.Receipt;
 import com.winemall.order.orders.core.refunds.Withdrawal.Status;
@@ -30,6 +31,26 @@ import org.jspecify.annotations.Nullable;
 public record WithdrawalRules(Order order, OrderBatch batch) {
 
     public Outcome request(ProductId product, int quantity, WithdrawalReason stated) {
+        return request(List.of(new OrderLine(product, quantity)), stated);
+    }
+
+    /// Requests the return of all units that are in no open request yet, with one confirmation.
+    ///
+    /// @return the withdrawal of the first wine, if they are recorded
+    public Outcome requestAll(WithdrawalReason stated) {
+        return request(
+                order.lines().stream()
+                        .filter(it -> it.quantity() > requestedQuantityOf(it.productId()))
+                        .map(it ->
+                                new OrderLine(
+                                        it.productId(),
+                                        it.quantity() - requestedQuantityOf(it.productId())))
+                        .toList(),
+                stated);
+    }
+
+    /// @param units one line for each wine
+    private Outcome request(List<OrderLine> units, WithdrawalReason stated) {
         if (order.placement().replaces() != null) {
             return new Outcome.NotPossible(
                     "This order is a replacement. Return the wine under the order that it replaces");
@@ -43,30 +64,31 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
                             ? "The order is " + order.status()
                             : "Wine of this order could be returned until " + period.end());
         }
-        var line =
-                order.lines().stream()
-                        .filter(it ->
-                                it.productId().equals(product)
-                                        && it.quantity() >= requestedQuantityOf(product) + quantity)
-                        .findFirst();
-        if (line.isEmpty()) {
+        if (units.isEmpty()
+                || LineSplit.of(order.lines(), units)
+                        .filter(it -> it.keeps(requestedUnits()))
+                        .isEmpty()) {
             return new Outcome.NotPossible("The order does not have that many bottles");
         }
         // The customer cannot have found a fault in bottles that are still in the shop.
         var reason = order.status().isInShop() ? WithdrawalReason.CHANGED_MIND : stated;
         order.revision().touch();
         new HoldRules(order, batch).setHeldForWithdrawal(order.status().isInShop());
-        batch.publish(
-                confirmation(new OrderLine(product, quantity), reason, batch.now, requested()));
-        return done(
-                Withdrawal.requested(
-                        batch.ids.get(),
-                        order.id(),
-                        line.get().priced(),
-                        quantity,
-                        reason,
-                        !period.includes(batch.now),
-                        batch.now));
+        batch.publish(confirmation(units, reason, batch.now, requested()));
+        var recorded =
+                units.stream()
+                        .map(it ->
+                                Withdrawal.requested(
+                                        batch.ids.get(),
+                                        order.id(),
+                                        lineOf(it),
+                                        it.quantity(),
+                                        reason,
+                                        !period.includes(batch.now),
+                                        batch.now))
+                        .toList();
+        recorded.forEach(batch.withdrawals::put);
+        return new Outcome.Done(recorded.getFirst());
     }
 
     /// Returns the event that confirms a request, with its refund and the reasons for that amount.
@@ -74,24 +96,24 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
     /// @param earlier the open returns that were requested before; null if this one is settled, so
     ///   that no refund is to be expected
     WithdrawalRequested confirmation(
-            OrderLine units,
+            List<OrderLine> units,
             WithdrawalReason reason,
             Instant requestedAt,
             @Nullable List<Withdrawal> earlier) {
         var quote =
                 Optional.ofNullable(earlier)
                         .flatMap(it ->
-                                new AdjustmentRules(order, batch)
-                                        .quoteAfter(it, List.of(units), reason));
+                                new AdjustmentRules(order, batch).quoteAfter(it, units, reason));
         return new WithdrawalRequested(
                 order.id(),
                 order.version(),
                 order.customerId(),
-                lineOf(units.productId(), units.quantity()),
+                lineOf(units.getFirst()),
                 requestedAt,
                 reason,
                 quote.map(Quote::refund).orElse(null),
-                quote.map(it -> it.repricing().orNull()).orElse(null));
+                quote.map(it -> it.repricing().orNull()).orElse(null),
+                units.size() > 1 ? units.stream().skip(1).map(this::lineOf).toList() : null);
     }
 
     /// Records received bottles and refunds them, unless they were refunded in advance. The rest of
@@ -170,7 +192,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
                         order.id(),
                         order.version(),
                         order.customerId(),
-                        lineOf(units.productId(), units.quantity()),
+                        lineOf(units),
                         true,
                         adjustment.message(),
                         batch.now,
@@ -216,7 +238,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
                         order.id(),
                         order.version(),
                         order.customerId(),
-                        lineOf(withdrawal.productId(), withdrawal.quantity()),
+                        lineOf(withdrawal.units()),
                         isRejected,
                         message,
                         batch.now,
@@ -226,8 +248,8 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
         return done(withdrawal.ended(batch.now));
     }
 
-    private PricedLine lineOf(ProductId product, int quantity) {
-        return order.bill().lineOf(product).withUnits(quantity).priced();
+    private PricedLine lineOf(OrderLine units) {
+        return order.bill().lineOf(units.productId()).withUnits(units.quantity()).priced();
     }
 
     /// Returns the unrefunded units in open return requests.

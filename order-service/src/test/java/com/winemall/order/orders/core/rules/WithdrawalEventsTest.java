@@ -13,6 +13,7 @@ import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.order.orders.core.StoredOrder;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +40,7 @@ class WithdrawalEventsTest {
                                 NOON,
                                 WithdrawalReason.CHANGED_MIND,
                                 29_625L,
+                                null,
                                 null));
 
         stored.then(it -> it.withdrawals().reject(id, "It was opened."));
@@ -71,5 +73,31 @@ class WithdrawalEventsTest {
     private UUID withdraw() {
         stored.then(it -> it.withdrawals().request(ALMAVIVA, 1, WithdrawalReason.CHANGED_MIND));
         return stored.batch.changedWithdrawals().getFirst().id();
+    }
+
+    @Test
+    void the_rest_of_an_order_is_returned_with_one_confirmation_of_the_whole_refund() {
+        var order = StoredOrder.anOrder().delivered();
+        order.requestWithdrawal(StoredOrder.ALMAVIVA, 1);
+
+        order.at(StoredOrder.day(1))
+                .then(it -> it.withdrawals().requestAll(WithdrawalReason.CHANGED_MIND));
+
+        var sent = order.event(WithdrawalRequested.class);
+        assertThat(sent)
+                .extracting(
+                        WithdrawalRequested::line,
+                        WithdrawalRequested::moreLines,
+                        WithdrawalRequested::refund)
+                .containsExactly(
+                        ONE_BOTTLE,
+                        List.of(StoredOrder.barolo(1, 20_000)),
+                        StoredOrder.TOTAL - 29_625);
+        assertThat(order.withdrawals).hasSize(3);
+        var republished = order.change(it -> it.republishing().events());
+        assertThat(republished.getLast().event()).isEqualTo(sent);
+
+        var again = order.change(it -> it.withdrawals().requestAll(WithdrawalReason.CHANGED_MIND));
+        assertThat(again).isInstanceOf(WithdrawalRules.Outcome.NotPossible.class);
     }
 }
