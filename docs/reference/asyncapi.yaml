@@ -1443,7 +1443,7 @@ components:
             updatedAt: "2026-01-02T03:04:05.006007Z"
     OfflinePaymentRecorded:
       name: OfflinePaymentRecorded
-      description: "Staff recorded an offline payment transaction, or reversed such an entry. Amounts are in minor units."
+      description: "Staff recorded an offline payment transaction or reversed such an entry, or an online payment for the same order was returned. Amounts are in minor units."
       headers:
         type: object
         properties:
@@ -1487,7 +1487,7 @@ components:
             description: The overpayment that staff must refund afterwards.
           by:
             type: string
-            description: The name of the staff member.
+            description: The name of the staff member; empty if the order was paid twice.
           recordedAt:
             type: string
             format: date-time
@@ -1496,6 +1496,12 @@ components:
             allOf:
               - $ref: "#/components/schemas/OrderId"
             description: The new order to which this lapsed order's payment was moved; otherwise absent.
+          balanceSettled:
+            type: boolean
+            description: "True if the money leaves no balance, but no `OrderPaid` confirms it; otherwise absent."
+          paidTwice:
+            type: boolean
+            description: True if the provider has returned an online payment for an order that was paid offline; otherwise absent.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1527,6 +1533,30 @@ components:
             by: Mina
             recordedAt: "2026-01-02T03:04:05.006007Z"
             movedTo: "0199a0b0-0000-7000-8000-000000000099"
+        - name: settled
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 5
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            kind: RECEIVED
+            amount: 900000
+            missing: 0
+            surplus: 0
+            by: Mina
+            recordedAt: "2026-01-02T03:04:05.006007Z"
+            balanceSettled: true
+        - name: paid-twice
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 5
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            kind: REPAID
+            amount: 900000
+            missing: 0
+            surplus: 0
+            by: ""
+            recordedAt: "2026-01-02T03:04:05.006007Z"
+            paidTwice: true
     PaymentAuthorized:
       name: PaymentAuthorized
       description: "The payment provider authorised the payment, or staff recorded it. The order is paid once the stock is committed."
@@ -2557,6 +2587,11 @@ components:
             allOf:
               - $ref: "#/components/schemas/Repricing"
             description: Why the refund is less than the price of the units; absent if it is not.
+          moreLines:
+            type: array
+            items:
+              $ref: "#/components/schemas/PricedLine"
+            description: The other wines of the same request; absent if there are none.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2607,6 +2642,12 @@ components:
               savingLost: 45000
               promoCodeLost: 0
               deliveryAdded: 0
+            moreLines:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                title:
+                  en: Margaux
+                unitPrice: 600000
+                quantity: 1
     WithdrawalEnded:
       name: WithdrawalEnded
       description: A withdrawal has ended without a refund.
@@ -4466,6 +4507,12 @@ components:
                   parts:
                     - productId: "0199a0b0-0000-7000-8000-000000000003"
                       quantity: 2
+              promoCode:
+                percent: 10
+                wines:
+                  types: []
+                  productIds: []
+                fullPriceOnly: false
             promoCodeEligibleProductIds:
               - "0199a0b0-0000-7000-8000-000000000003"
         - name: minimum
@@ -7154,6 +7201,11 @@ components:
             items:
               $ref: "#/components/schemas/ProductId"
             description: The wines that the discount is for; absent for all.
+          terms:
+            title: PromoCodeTerms
+            allOf:
+              - $ref: "#/components/schemas/PromoCodeTerms"
+            description: The terms that gave the discount; absent if they were not recorded.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -7174,6 +7226,14 @@ components:
             discount: 50000
             eligibleProductIds:
               - "0199a0b0-0000-7000-8000-000000000003"
+            terms:
+              percent: 10
+              max: 50000
+              wines:
+                types: []
+                productIds:
+                  - "0199a0b0-0000-7000-8000-000000000003"
+              fullPriceOnly: true
         - name: minimum
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000001/apply-coupon/forward"
@@ -8636,6 +8696,11 @@ components:
           items:
             $ref: "#/components/schemas/MixedCase"
           description: The mixed cases that the order's lines fill.
+        promoCode:
+          title: PromoCodeTerms
+          allOf:
+            - $ref: "#/components/schemas/PromoCodeTerms"
+          description: "The terms of the redeemed promo code; absent if the order has none, or if each unit keeps its share of the code's discount."
       description: "The automatic discounts and mixed cases under which an order was priced. `savingsOn` is the one pricing function of the quote, the order and all later changes (ADR 112). Amounts are in minor units."
     PricedLine:
       title: PricedLine
@@ -8684,6 +8749,31 @@ components:
         - EMAIL_NOT_CONFIRMED
         - NO_ELIGIBLE_WINE
       description: Why a promo code was rejected.
+    PromoCodeTerms:
+      title: PromoCodeTerms
+      type: object
+      required:
+        - percent
+        - wines
+        - fullPriceOnly
+      properties:
+        percent:
+          type: integer
+          format: int32
+          description: "The discount, from 1 to 100. A fixed amount is 100 % with a cap."
+        max:
+          type: integer
+          format: int64
+          description: "The cap on the discount, in minor units; absent if there is none."
+        wines:
+          title: WineSelection
+          allOf:
+            - $ref: "#/components/schemas/WineSelection"
+          description: The wines that the code is for.
+        fullPriceOnly:
+          type: boolean
+          description: Whether lines that are already reduced or discounted are excluded.
+      description: "How a redeemed promo code discounts a basket that meets its minimum. coupon-service applies the terms to the order, and order-service to what the customer keeps of it."
     Purchase:
       title: Purchase
       type: object

@@ -5959,7 +5959,7 @@ paths:
       description: |-
         Cancels the order, refunds any payment and returns the order, even if it was already cancelled. Available to the order's customer and `SUPPORT`. If a customer cancels an added order and the rest of its box loses free delivery, that cost is withheld as `keptForBox`. A staff `message` is emailed to the customer and stored as `cancellationMessage`. A staff `reason` is stored as the internal `cancellationNote`.
 
-        **Partial cancellation.** Send `lines` to cancel only some items; `Idempotency-Key` applies only in this case. An unpaid order's total is reduced. A paid order is refunded the items' price less their share of the discount, and `reason` and `message` are stored on the refund. If staff cancel items, the order keeps its coupon and free delivery. If the customer does, it loses each benefit whose minimum it no longer meets.
+        **Partial cancellation.** Send `lines` to cancel only some items; `Idempotency-Key` applies only in this case. An unpaid order's total is reduced. A paid order is refunded what it now costs less under its original terms, and `reason` and `message` are stored on the refund. If staff cancel items, the order keeps its coupon and free delivery. If the customer does, it loses each benefit whose minimum it no longer meets.
 
         Fails with `NOT_CANCELLABLE` if:
 
@@ -7673,6 +7673,47 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       summary: Request a return
+      tags:
+      - Withdrawal
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 NOT_FOUND
+      - 409 NOT_WITHDRAWABLE
+      x-roles:
+      - CUSTOMER
+  /api/orders/{id}/withdrawals/all:
+    post:
+      description: |-
+        Requests a return of all units that are not in an open return yet, under the same rules as for one wine. Each wine gets a return of its own, and the customer gets one confirmation. Returns all returns of the order.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `NOT_FOUND`; 409 `NOT_WITHDRAWABLE`.
+      operationId: withdrawalRequestAll
+      parameters:
+      - description: The order ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/WholeOrderReturn"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Withdrawals"
+          description: Created
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Return a whole order
       tags:
       - Withdrawal
       x-problem-codes:
@@ -32273,6 +32314,19 @@ components:
         by:
           type: string
           description: The name of the staff member or API key.
+        packing:
+          type: string
+          description: "The packing step, if the change was one."
+          enum:
+          - SENT_TO_CELLAR
+          - TAKEN_FROM_CELLAR
+          - PACKED
+          - UNPACKED
+        refund:
+          type: integer
+          format: int64
+          description: "The sum of the refunds that were issued or handled, in minor\
+            \ units of the shop's currency."
         status:
           type: string
           description: The order status after the change.
@@ -34001,6 +34055,18 @@ components:
       required:
       - id
       - secret
+    WholeOrderReturn:
+      type: object
+      description: A request to return all that is left of an order.
+      properties:
+        reason:
+          type: string
+          description: The return reason; defaults to `CHANGED_MIND`.
+          enum:
+          - CHANGED_MIND
+          - DAMAGED
+          - FAULTY
+          - WRONG_WINE
     WineDiscount:
       type: object
       description: An automatic discount on one wine.

@@ -493,6 +493,9 @@ export interface paths {
         get: operations["withdrawalListForOrder"];
         post: operations["withdrawalRequest"];
     };
+    "/api/orders/{id}/withdrawals/all": {
+        post: operations["withdrawalRequestAll"];
+    };
     "/api/payments/differences": {
         get: operations["paymentDifferenceList"];
     };
@@ -4372,6 +4375,8 @@ export interface components {
         StaffAction: {
             at: string;
             by: string;
+            packing?: "SENT_TO_CELLAR" | "TAKEN_FROM_CELLAR" | "PACKED" | "UNPACKED";
+            refund?: number;
             status: "PENDING" | "BACKORDERED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
             subject: "STATUS" | "REFUND" | "WITHDRAWAL" | "PAYMENT" | "DETAILS";
         };
@@ -4732,6 +4737,9 @@ export interface components {
             endedEarlierSecret?: boolean;
             id: string;
             secret: string;
+        };
+        WholeOrderReturn: {
+            reason?: "CHANGED_MIND" | "DAMAGED" | "FAULTY" | "WRONG_WINE";
         };
         WineDiscount: {
             minimumBottles: number;
@@ -7899,6 +7907,26 @@ export interface operations {
             201: {
                 content: {
                     "application/json": components["schemas"]["Withdrawal"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    withdrawalRequestAll: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WholeOrderReturn"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["Withdrawals"];
                 };
             };
             default: components["responses"]["Problem"];

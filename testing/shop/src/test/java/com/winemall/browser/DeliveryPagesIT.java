@@ -348,7 +348,7 @@ class DeliveryPagesIT extends ShoppingTest {
 
         button("Remove bottles").click();
 
-        assertThat(page.locator("dialog[open]")).containsText("lose the discount of 25,000 won");
+        assertThat(page.locator("dialog[open]")).containsText("lose the discount of 50,000 won");
         assertThat(page.locator("dialog[open]")).containsText("We will refund 200,000 won");
         var request =
                 page.waitForRequest(
@@ -367,14 +367,14 @@ class DeliveryPagesIT extends ShoppingTest {
         dialog.locator("input[type=number]").fill("1");
         assertThat(dialog).containsText("we will refund 200,000 won");
         dialog.getByLabel("Reason for return").selectOption("DAMAGED");
-        assertThat(dialog).containsText("we will refund 225,000 won");
+        assertThat(dialog).containsText("we will refund 250,000 won");
         assertThat(dialog).not().containsText("lose the discount");
         dialog.locator("button.danger").click();
         assertThat(page.locator("aside div.notice")).containsText("It arrived broken or leaking");
 
         openAs("SUPPORT", "/console" + pageOf(order));
         button("Mark as received").click();
-        assertThat(dialog).containsText("The customer gets 225,000 won");
+        assertThat(dialog).containsText("The customer gets 250,000 won");
         dialog.getByLabel("Refund category").selectOption("CHANGED_MIND");
         assertThat(dialog).containsText("The customer gets 200,000 won");
         dialog.getByLabel("Write off as broken").check();

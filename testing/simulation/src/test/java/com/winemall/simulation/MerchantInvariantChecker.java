@@ -652,8 +652,8 @@ final class MerchantInvariantChecker {
                 most);
     }
 
-    /// Returns the price of the removed units less their part of the coupon, with the delivery that
-    /// they needed.
+    /// Returns the price of the removed units with the delivery that they needed. It is the price
+    /// before the coupon, because a fixed amount stays with the other units.
     private static long priceOfRemoved(Adjustment adjustment) {
         var before = adjustment.before();
         return before.lines().stream()
@@ -668,7 +668,9 @@ final class MerchantInvariantChecker {
     private static long priceOfRemoved(LineItem before, LineItem after) {
         long price = before.price() + before.goodwill();
         return Math.max(
-                price * (before.quantity() - after.quantity()) / before.quantity(),
+                (price + before.couponShare())
+                        * (before.quantity() - after.quantity())
+                        / before.quantity(),
                 price - after.price() - after.goodwill());
     }
 

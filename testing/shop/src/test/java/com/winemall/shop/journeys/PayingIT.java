@@ -170,7 +170,7 @@ class PayingIT extends Journey {
 
         eventually()
                 .untilAsserted(() ->
-                        assertThat(shop.emailsTo(order.customer().address()))
+                        assertThat(shop.emailsTo(order.customer().login().email()))
                                 .filteredOn("OFFLINE_PAYMENT_RECORDED"::equals)
                                 .hasSize(5));
         shop.advanceClock(AuditRule.PROGRESS_HAS_EMAIL.grace().plusMinutes(1));
