@@ -623,8 +623,8 @@ final class World {
                 "was notified that it ended: " + outcomes.reasonsOf(id));
     }
 
-    /// Each bottle costs its share of the wines' price, give or take a won. The delivery costs the
-    /// same as long as a bottle is left, and a free one may be charged after a cancellation.
+    /// The kept bottles cost what they would have cost with the coupon. The delivery costs the same
+    /// as long as a bottle is left, and a free one may be charged after a cancellation.
     private boolean isFairPrice(Order order, long paid, boolean hasCoupon) {
         long units = orderedUnits.get(order.id());
         boolean isSentFree =
@@ -632,8 +632,7 @@ final class World {
                         || PRICE * units >= DELIVERY_FREE_FROM
                         || order.bill().units() == 0;
         long forWine = paid - (isSentFree ? order.bill().deliveryCost() : DELIVERY_COST);
-        long forAll = Math.max(PRICE * units - (hasCoupon ? couponValue : 0), 0);
-        return Math.abs(forWine * units - forAll * order.bill().units()) <= units * units;
+        return forWine == Math.max(PRICE * order.bill().units() - (hasCoupon ? couponValue : 0), 0);
     }
 
     private void checkEndedOrder(Order order, Saga saga) {

@@ -92,7 +92,7 @@ public record RepublishRules(Order order, OrderBatch batch) {
         }
         Map<String, Integer> counts = new HashMap<>();
         for (var event : recorded) {
-            if (event.recordedAt().isAfter(order.placedAt())) {
+            if (event.recordedAt().isAfter(order.placement().at())) {
                 var what = event.paidTwice() == null ? event.kind().name() : "PAID_TWICE";
                 var item = "OFFLINE_PAYMENT_RECORDED " + what + " " + event.amount();
                 events.add(
