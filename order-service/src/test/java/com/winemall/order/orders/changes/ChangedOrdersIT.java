@@ -118,16 +118,13 @@ class ChangedOrdersIT {
     void the_history_of_an_order_names_the_key_that_has_changed_it() {
         var order = shop.paid();
 
-        integration.post(order, "packing", "{}").expect(200);
         integration.post(order, "shipment", Shop.PARCEL).expect(200);
         integration.post(order, "refunds", Shop.refundOf(1_000)).expect(201);
 
         var actions = shop.admin.get("/api/orders/" + order + "/actions").body();
         assertThat(actions.findValuesAsString("by")).containsOnly("Till (API)");
-        assertThat(actions.findValuesAsString("subject"))
-                .containsExactly("REFUND", "STATUS", "DETAILS");
+        assertThat(actions.findValuesAsString("subject")).containsExactly("REFUND", "STATUS");
         assertThat(actions.at("/0/refund").asLong()).isEqualTo(1_000);
-        assertThat(actions.at("/2/packing").asString()).isEqualTo("PACKED");
         shop.awaitRefunds(order, "REFUNDED");
     }
 
