@@ -210,8 +210,11 @@ public record Saga(
             return Objects.requireNonNullElse(priceTerms, PriceTerms.NONE);
         }
 
-        Reservation withPromoCode(@Nullable List<ProductId> eligible, @Nullable PromoCodeTerms code) {
-            return with().promoCodeEligibleProductIds(eligible).priceTerms(code == null ? priceTerms : terms().with(code)).build();
+        Reservation withPromoCode(
+                @Nullable List<ProductId> eligible, @Nullable PromoCodeTerms code) {
+            return with().promoCodeEligibleProductIds(eligible)
+                    .priceTerms(code == null ? priceTerms : terms().with(code))
+                    .build();
         }
     }
 

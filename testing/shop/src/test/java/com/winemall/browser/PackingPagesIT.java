@@ -318,17 +318,13 @@ class PackingPagesIT extends ConsoleTest {
         merchant.post(
                 order.path() + "/shipment",
                 Map.of("carrier", "CJ", "trackingNumber", "600000000077"));
-        merchant.post(order.path() + "/refunds", Map.of("amount", 1_000, "reason", "Late"));
+        merchant.post(
+                order.path() + "/refunds",
+                Map.of("amount", 1_000, "reason", "Late", "restock", false));
         var line = openMerlotOf(order);
-        saveScreenshot("money-order"); // TMP
+
         button("Return all items").click();
         assertThat(dialog()).containsText("we will refund %,d won".formatted(order.total()));
-        saveScreenshot("money-dialog");
-        page.setViewportSize(390, 760);
-        page.screenshot(
-                new com.microsoft.playwright.Page.ScreenshotOptions()
-                        .setPath(java.nio.file.Path.of("target/screenshots/money-phone.png")));
-        page.setViewportSize(1280, 800); // TMP
         confirm();
 
         assertThat(line).containsText("You are returning 2 bottles");
@@ -336,12 +332,10 @@ class PackingPagesIT extends ConsoleTest {
         assertThat(merchant.read(order.path() + "/withdrawals").findValuesAsString("quantity"))
                 .containsExactly("2", "1");
         customer.awaitEmails("WITHDRAWAL_CONFIRMED");
-        saveScreenshot("money-after"); // TMP
 
         openAs("SUPPORT", "/console/orders/" + order.id());
         assertThat(page.getByText("packed the order")).isVisible();
         assertThat(page.getByText("handled a refund of 1,000 won").first()).isVisible();
-        saveScreenshot("money-console"); // TMP
     }
 
     @Test

@@ -54,7 +54,7 @@ class DiscountsIT extends Journey {
         order.customer()
                 .login()
                 .post(order.path() + "/cancellation", Map.of("lines", List.of(wine.line(3))))
-                .expect(200);
+                .expect(202);
 
         long nine = 9 * PRICE * 93 / 100;
         awaitRefund(paid - nine);
