@@ -8,6 +8,8 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.PromoCodeProblem;
+import com.winemall.contracts.PromoCodeTerms;
+import com.winemall.contracts.WineSelection;
 import com.winemall.coupon.CouponServiceTest;
 import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.coupon.redemption.Redemption.DiscountCodeUse;
@@ -40,9 +42,17 @@ class RedemptionRepositoryIT {
         var coupon = NormalizedCode.random(new SecureRandom());
         var stored =
                 List.of(
-                        redemption(coupon, new State.Redeemed(500, NOW, null)),
-                        redemption(null, new State.Redeemed(600, NOW, limited)),
-                        redemption(null, new State.Returned(new State.Redeemed(0, NOW, unlimited))),
+                        redemption(coupon, new State.Redeemed(500, NOW, null, null)),
+                        redemption(
+                                null,
+                                new State.Redeemed(
+                                        600,
+                                        NOW,
+                                        limited,
+                                        new PromoCodeTerms(10, 600L, WineSelection.ALL, true))),
+                        redemption(
+                                null,
+                                new State.Returned(new State.Redeemed(0, NOW, unlimited, null))),
                         redemption(coupon, new State.Returned(null)),
                         redemption(coupon, new State.Rejected(PromoCodeProblem.USED)));
         var orders = stored.stream().map(Redemption::orderId).collect(toSet());
