@@ -1,6 +1,11 @@
 package com.winemall.order.banktransfers;
 
-import com.winemall.order.banktransfers.StatementQuestion.Meaning;
+import com.winemall.order.banktransfers.files.BankStatement;
+import com.winemall.order.banktransfers.files.CamtFile;
+import com.winemall.order.banktransfers.files.StatementQuestion;
+import com.winemall.order.banktransfers.files.StatementQuestion.Meaning;
+import com.winemall.order.banktransfers.files.StatementSheet;
+import com.winemall.order.banktransfers.files.UnsupportedFormat;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoiceService;

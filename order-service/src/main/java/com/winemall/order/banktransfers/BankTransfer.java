@@ -2,6 +2,7 @@ package com.winemall.order.banktransfers;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.banktransfers.files.StatementLine;
 import com.winemall.order.orders.core.order.Order;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;

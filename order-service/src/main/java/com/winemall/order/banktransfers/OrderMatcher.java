@@ -4,6 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.TransferReference;
 import com.winemall.order.banktransfers.BankTransfer.MatchedBy;
+import com.winemall.order.banktransfers.files.StatementLine;
 import com.winemall.order.orders.OrderListRepository;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;

@@ -2,6 +2,7 @@ package com.winemall.order.banktransfers;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.banktransfers.BankTransfer.NotCountedReason;
+import com.winemall.order.banktransfers.files.StatementLine;
 import com.winemall.order.orders.RefundRepository;
 import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.Order;

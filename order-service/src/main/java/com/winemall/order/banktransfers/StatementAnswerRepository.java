@@ -2,7 +2,8 @@ package com.winemall.order.banktransfers;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
-import com.winemall.order.banktransfers.StatementQuestion.Meaning;
+import com.winemall.order.banktransfers.files.StatementQuestion;
+import com.winemall.order.banktransfers.files.StatementQuestion.Meaning;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.List;
 import java.util.Map;

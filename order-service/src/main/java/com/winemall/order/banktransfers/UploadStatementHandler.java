@@ -2,7 +2,6 @@ package com.winemall.order.banktransfers;
 
 import com.winemall.contracts.Alphanumerics;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.banktransfers.BankStatement.Item;
 import com.winemall.order.banktransfers.BankTransfer.Match;
 import com.winemall.order.banktransfers.BankTransfer.MatchedBy;
 import com.winemall.order.banktransfers.BankTransfer.NotCountedReason;
@@ -10,6 +9,9 @@ import com.winemall.order.banktransfers.BankTransfer.State;
 import com.winemall.order.banktransfers.BankTransfer.Upload;
 import com.winemall.order.banktransfers.OrderMatcher.Named;
 import com.winemall.order.banktransfers.UploadedTransferWriter.Line;
+import com.winemall.order.banktransfers.files.BankStatement;
+import com.winemall.order.banktransfers.files.BankStatement.Item;
+import com.winemall.order.banktransfers.files.StatementError;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.settings.BankAccount;
 import com.winemall.settings.CurrentSettings;

@@ -1,10 +1,10 @@
 package com.winemall.order.banktransfers;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.banktransfers.BankStatement.Item;
 import com.winemall.order.banktransfers.BankTransfer.NotCountedReason;
 import com.winemall.order.banktransfers.OrderMatcher.Named;
 import com.winemall.order.banktransfers.ReversedEntryFinder.ReversedEntry;
+import com.winemall.order.banktransfers.files.BankStatement.Item;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.OrderBatch;

@@ -12,6 +12,7 @@ import com.winemall.order.banktransfers.BankTransfer.NotCountedReason;
 import com.winemall.order.banktransfers.BankTransfer.Part;
 import com.winemall.order.banktransfers.BankTransfer.SecondText;
 import com.winemall.order.banktransfers.BankTransfer.Upload;
+import com.winemall.order.banktransfers.files.StatementLine;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;

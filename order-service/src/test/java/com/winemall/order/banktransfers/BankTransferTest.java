@@ -10,6 +10,7 @@ import com.winemall.order.banktransfers.BankTransfer.Match;
 import com.winemall.order.banktransfers.BankTransfer.MatchedBy;
 import com.winemall.order.banktransfers.BankTransfer.SecondText;
 import com.winemall.order.banktransfers.BankTransfer.Upload;
+import com.winemall.order.banktransfers.files.StatementLine;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Currency;

@@ -3,6 +3,7 @@ package com.winemall.order.banktransfers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.banktransfers.files.StatementLine;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;

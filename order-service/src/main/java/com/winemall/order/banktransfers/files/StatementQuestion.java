@@ -1,4 +1,4 @@
-package com.winemall.order.banktransfers;
+package com.winemall.order.banktransfers.files;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///   direction to the rest of the row. A row with any other answer is never a payment. `SKIP` is
 ///   for balances, totals and failed transactions
 @RecordBuilder
-record StatementQuestion(
+public record StatementQuestion(
         String id,
         Subject subject,
         String column,
@@ -35,13 +35,13 @@ record StatementQuestion(
         return with().rows(rows + other.rows).required(required || other.required).build();
     }
 
-    enum Subject {
+    public enum Subject {
         AMOUNT,
         VALUE,
         ROW
     }
 
-    enum Meaning {
+    public enum Meaning {
         CREDIT,
         BOOKED,
         DEBIT,

@@ -1,4 +1,4 @@
-package com.winemall.order.banktransfers;
+package com.winemall.order.banktransfers.files;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;

@@ -1,4 +1,4 @@
-package com.winemall.order.banktransfers;
+package com.winemall.order.banktransfers.files;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
-package com.winemall.order.banktransfers;
+package com.winemall.order.banktransfers.files;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.banktransfers.BankStatement.Item;
-import com.winemall.order.banktransfers.BankStatement.Kind;
+import com.winemall.order.banktransfers.files.BankStatement.Item;
+import com.winemall.order.banktransfers.files.BankStatement.Kind;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;

@@ -1,4 +1,4 @@
-package com.winemall.order.banktransfers;
+package com.winemall.order.banktransfers.files;
 
 import com.winemall.order.orders.core.order.MoneyEntry;
 import java.math.BigDecimal;
@@ -13,9 +13,9 @@ import java.util.OptionalLong;
 
 /// Collects what a reader finds in one file. Only the upload knows which debits name an order, so
 /// all are kept until then.
-final class BankStatement {
+public final class BankStatement {
 
-    static final int ITEMS_MAX = 5_000;
+    public static final int ITEMS_MAX = 5_000;
 
     private final List<Item> items = new ArrayList<>();
     private final List<UnreadableRow> unreadableRows = new ArrayList<>();
@@ -24,7 +24,7 @@ final class BankStatement {
     private int pending;
     private int otherRows;
 
-    void add(Item item) {
+    public void add(Item item) {
         if (item.kind() != Kind.DEBIT) {
             creditsAndReversals++;
         }
@@ -54,7 +54,7 @@ final class BankStatement {
         otherRows++;
     }
 
-    void addAll(BankStatement other) {
+    public void addAll(BankStatement other) {
         other.items.forEach(this::add);
         pending += other.pending;
     }
@@ -72,33 +72,33 @@ final class BankStatement {
         pending += report.pending;
     }
 
-    List<Item> allItems() {
+    public List<Item> allItems() {
         return items;
     }
 
     /// Returns the items that are stored whether or not they name an order.
-    List<Item> items() {
+    public List<Item> items() {
         return items.stream().filter(it -> it.kind() != Kind.DEBIT).toList();
     }
 
-    List<UnreadableRow> unreadableRows() {
+    public List<UnreadableRow> unreadableRows() {
         return unreadableRows;
     }
 
-    int debits() {
+    public int debits() {
         return rowsWithoutAmount + items.size() - creditsAndReversals;
     }
 
-    int pending() {
+    public int pending() {
         return pending;
     }
 
-    int otherRows() {
+    public int otherRows() {
         return otherRows;
     }
 
     /// Returns empty unless the code is that of a currency in ISO 4217.
-    static Optional<Currency> currency(String code) {
+    public static Optional<Currency> currency(String code) {
         try {
             return Optional.of(Currency.getInstance(code.toUpperCase(Locale.ROOT)))
                     .filter(it -> it.getDefaultFractionDigits() >= 0);
@@ -117,11 +117,11 @@ final class BankStatement {
     }
 
     /// @param account the merchant's account; empty if the file has none
-    record Item(StatementLine line, Kind kind, String account) {}
+    public record Item(StatementLine line, Kind kind, String account) {}
 
-    record UnreadableRow(int number, String text, StatementError error) {}
+    public record UnreadableRow(int number, String text, StatementError error) {}
 
-    enum Kind {
+    public enum Kind {
         CREDIT,
         /// Money that has left the account, and that the file does not call a reversal.
         DEBIT,

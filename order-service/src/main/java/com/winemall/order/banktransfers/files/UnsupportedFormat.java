@@ -1,4 +1,4 @@
-package com.winemall.order.banktransfers;
+package com.winemall.order.banktransfers.files;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 ///
 /// @param name what banks call the format, unless `start` captures a more exact name
 /// @param start finds the format's signature in the start of a file
-record UnsupportedFormat(String name, Pattern start) {
+public record UnsupportedFormat(String name, Pattern start) {
 
     private static final int START_BYTES = 4_000;
 
@@ -38,7 +38,7 @@ record UnsupportedFormat(String name, Pattern start) {
 
     /// @throws ProblemException `INVALID_REQUEST` with `NOT_A_STATEMENT` and the member
     ///   `fileFormat` if the file has one of these formats
-    static void rejectIfMatches(byte[] file) {
+    public static void rejectIfMatches(byte[] file) {
         var start =
                 new String(file, 0, Math.min(file.length, START_BYTES), ISO_8859_1)
                         .replaceFirst("\\A\\xEF\\xBB\\xBF", "");

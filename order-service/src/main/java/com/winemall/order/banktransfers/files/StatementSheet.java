@@ -1,10 +1,10 @@
-package com.winemall.order.banktransfers;
+package com.winemall.order.banktransfers.files;
 
 import com.winemall.contracts.Alphanumerics;
-import com.winemall.order.banktransfers.BankStatement.Item;
-import com.winemall.order.banktransfers.BankStatement.Kind;
-import com.winemall.order.banktransfers.BankStatement.UnreadableRow;
-import com.winemall.order.banktransfers.StatementQuestion.Meaning;
+import com.winemall.order.banktransfers.files.BankStatement.Item;
+import com.winemall.order.banktransfers.files.BankStatement.Kind;
+import com.winemall.order.banktransfers.files.BankStatement.UnreadableRow;
+import com.winemall.order.banktransfers.files.StatementQuestion.Meaning;
 import com.winemall.spreadsheets.DateReader;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
@@ -29,7 +29,7 @@ import org.apache.commons.validator.routines.IBANValidator;
 
 /// Reads the spreadsheet that a bank exports. Unlike camt.053 it has no standard, so a row is a
 /// credit only if the merchant's answers say so ([RowClassifier]).
-final class StatementSheet {
+public final class StatementSheet {
 
     static final String AMOUNT = "amount";
     static final String DIRECTION = "direction";
@@ -50,7 +50,7 @@ final class StatementSheet {
     /// The day of booking comes before the value date, because camt.053 has that day. A column of
     /// credits comes before one of signed amounts. `계좌번호` is no title of the account, because some
     /// banks have the payer's account under it.
-    static final ImportLayout LAYOUT =
+    public static final ImportLayout LAYOUT =
             ImportLayout.of(
                     "bank-statements",
                     ImportField.required(
@@ -154,7 +154,7 @@ final class StatementSheet {
     /// @param currency the default currency for amounts without one
     /// @param country the country that determines the order of day and month in dates
     /// @param answers the merchant's answers, by question ID
-    StatementSheet(
+    public StatementSheet(
             MappedFile file,
             List<SpreadsheetReader.Row> sheet,
             Currency currency,
@@ -199,7 +199,7 @@ final class StatementSheet {
     }
 
     /// Returns each question once, in the order of the rows that raise them.
-    List<StatementQuestion> questions() {
+    public List<StatementQuestion> questions() {
         Map<String, StatementQuestion> questions = new LinkedHashMap<>();
         questionsByRow.values().stream()
                 .flatMap(List::stream)
@@ -209,7 +209,7 @@ final class StatementSheet {
 
     /// @throws ProblemException `INVALID_REQUEST` with a [StatementError] if a row cannot be read,
     ///   or may be a credit and has an open question
-    BankStatement read() {
+    public BankStatement read() {
         var statement = new BankStatement();
         file.skippedRows().forEach(_ -> statement.skipOtherRow());
         var rows = file.rows();

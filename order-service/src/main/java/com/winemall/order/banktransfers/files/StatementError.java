@@ -1,9 +1,9 @@
-package com.winemall.order.banktransfers;
+package com.winemall.order.banktransfers.files;
 
 import com.winemall.spreadsheets.FileError;
 
 /// Why a file cannot be read as a bank statement.
-enum StatementError implements FileError {
+public enum StatementError implements FileError {
     UNREADABLE_DATE("has a date that cannot be read: check the choice of columns"),
     UNREADABLE_AMOUNT(
             "lacks an amount, or has an amount or a currency that cannot be read: check the choice of columns"),

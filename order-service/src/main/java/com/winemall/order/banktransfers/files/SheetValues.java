@@ -1,4 +1,4 @@
-package com.winemall.order.banktransfers;
+package com.winemall.order.banktransfers.files;
 
 import com.winemall.spreadsheets.NumberReader;
 import java.text.Normalizer;

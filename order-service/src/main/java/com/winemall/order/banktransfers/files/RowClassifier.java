@@ -1,15 +1,15 @@
-package com.winemall.order.banktransfers;
+package com.winemall.order.banktransfers.files;
 
-import static com.winemall.order.banktransfers.StatementQuestion.Meaning.BOOKED;
-import static com.winemall.order.banktransfers.StatementQuestion.Meaning.CREDIT;
-import static com.winemall.order.banktransfers.StatementQuestion.Meaning.DEBIT;
-import static com.winemall.order.banktransfers.StatementQuestion.Meaning.PENDING;
-import static com.winemall.order.banktransfers.StatementQuestion.Meaning.REVERSAL;
-import static com.winemall.order.banktransfers.StatementQuestion.Meaning.SKIP;
+import static com.winemall.order.banktransfers.files.StatementQuestion.Meaning.BOOKED;
+import static com.winemall.order.banktransfers.files.StatementQuestion.Meaning.CREDIT;
+import static com.winemall.order.banktransfers.files.StatementQuestion.Meaning.DEBIT;
+import static com.winemall.order.banktransfers.files.StatementQuestion.Meaning.PENDING;
+import static com.winemall.order.banktransfers.files.StatementQuestion.Meaning.REVERSAL;
+import static com.winemall.order.banktransfers.files.StatementQuestion.Meaning.SKIP;
 
 import com.winemall.contracts.TransferReference;
-import com.winemall.order.banktransfers.StatementQuestion.Meaning;
-import com.winemall.order.banktransfers.StatementQuestion.Subject;
+import com.winemall.order.banktransfers.files.StatementQuestion.Meaning;
+import com.winemall.order.banktransfers.files.StatementQuestion.Subject;
 import com.winemall.spreadsheets.MappedFile;
 import com.winemall.starter.secret.Sha256;
 import com.winemall.starter.web.ProblemException;

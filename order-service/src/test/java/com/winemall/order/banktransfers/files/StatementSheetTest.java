@@ -1,12 +1,12 @@
-package com.winemall.order.banktransfers;
+package com.winemall.order.banktransfers.files;
 
-import static com.winemall.order.banktransfers.CamtFileTest.described;
+import static com.winemall.order.banktransfers.files.CamtFileTest.described;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.winemall.contracts.TransferReference;
-import com.winemall.order.banktransfers.StatementQuestion.Meaning;
+import com.winemall.order.banktransfers.files.StatementQuestion.Meaning;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnMapping;
 import com.winemall.spreadsheets.SpreadsheetReader;

@@ -1,4 +1,4 @@
-package com.winemall.order.banktransfers;
+package com.winemall.order.banktransfers.files;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -23,7 +23,7 @@ import javax.xml.stream.XMLStreamReader;
 /// Reads the ISO 20022 statements (camt.053), intraday reports (camt.052) and notifications
 /// (camt.054): one XML document, or the ZIP archive with a document for each day that many banks
 /// offer.
-final class CamtFile {
+public final class CamtFile {
 
     private static final int ARCHIVED_FILES_MAX = 1_000;
     private static final int DEPTH_MAX = 40;
@@ -53,7 +53,7 @@ final class CamtFile {
     /// Returns empty if the file is not XML, and so may be a spreadsheet.
     ///
     /// @throws ProblemException `INVALID_REQUEST` with a [StatementError] if it cannot be read
-    static Optional<BankStatement> read(byte[] file) {
+    public static Optional<BankStatement> read(byte[] file) {
         var documents = startOf(file).startsWith(ZIP) ? archived(file) : List.of(file);
         var reader = new CamtFile();
         var inXml = documents.stream().filter(it -> XML.matcher(startOf(it)).matches()).toList();

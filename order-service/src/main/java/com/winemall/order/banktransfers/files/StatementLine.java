@@ -1,4 +1,4 @@
-package com.winemall.order.banktransfers;
+package com.winemall.order.banktransfers.files;
 
 import com.winemall.contracts.Alphanumerics;
 import com.winemall.contracts.TransferReference;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param remittance the reference and all other texts of the transfer
 /// @param bankReference what the bank calls this booking, if the statement has it
 @RecordBuilder
-record StatementLine(
+public record StatementLine(
         LocalDate bookedOn,
         @Nullable LocalTime bookedAt,
         long amount,
@@ -36,26 +36,26 @@ record StatementLine(
     private static final int TEXT_LENGTH_MAX = 500;
     private static final Pattern SPACES = Pattern.compile("[\\s\\p{Cc}]+");
 
-    StatementLine {
+    public StatementLine {
         payer = normalize(payer, NAME_LENGTH_MAX);
         remittance = normalize(remittance, TEXT_LENGTH_MAX);
         bankReference = bankReference == null ? null : normalize(bankReference, NAME_LENGTH_MAX);
     }
 
     /// Korean banks have no field for a reference, so customers add it to their name.
-    String allText() {
+    public String allText() {
         return payer + " " + remittance;
     }
 
     /// Returns whether this line has the opposite amount of a credit, and was not booked before it.
     ///
     /// @param creditedOn the credit's booking date; null if it is unknown
-    boolean offsets(long credit, @Nullable LocalDate creditedOn) {
+    public boolean offsets(long credit, @Nullable LocalDate creditedOn) {
         return amount == -credit && (creditedOn == null || !bookedOn.isBefore(creditedOn));
     }
 
     /// Takes the booking time and the bank's reference from another file, where this line has none.
-    StatementLine completedBy(StatementLine other) {
+    public StatementLine completedBy(StatementLine other) {
         return with().bookedAt(bookedAt == null ? other.bookedAt : bookedAt)
                 .bankReference(bankReference == null ? other.bankReference : bankReference)
                 .build();
@@ -63,7 +63,7 @@ record StatementLine(
 
     /// Adds the valid references of a longer text that this line lacks. They come first, so that
     /// the length limit cannot cut them off.
-    StatementLine withReferencesIn(String text) {
+    public StatementLine withReferencesIn(String text) {
         var all = TransferReference.in(text);
         if (TransferReference.in(allText()).containsAll(all)) {
             return this;
@@ -73,7 +73,7 @@ record StatementLine(
         return withRemittance(references + " " + remittance);
     }
 
-    String textHash() {
+    public String textHash() {
         var plain = Alphanumerics.of(allText()).toLowerCase(Locale.ROOT);
         return HexFormat.of().formatHex(Sha256.of(plain));
     }
