@@ -150,7 +150,7 @@ public record PriceTerms(
     /// Returns these terms for another order: with only the mixed cases that the units fill, and
     /// without the promo code.
     public PriceTerms withCompleteCasesIn(Map<ProductId, Integer> units) {
-        return new PriceTerms(wines, rules, completeCasesIn(units));
+        return new PriceTerms(wines, rules, completeCasesIn(units), promoCode);
     }
 
     /// Returns the bottles of these singles that count towards a rule's minimum.

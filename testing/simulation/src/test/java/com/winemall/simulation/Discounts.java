@@ -44,22 +44,22 @@ final class Discounts {
     /// Returns what one unit of a wine saves on average.
     ///
     /// @param counted the units that count towards the minimums
-    static double perUnit(Wine wine, Bottles counted, Bottles ordered) {
+    static double perUnit(Wine wine, Bottles counted) {
         if (counted.count(wine) == 0) {
             return 0;
         }
         var pair =
-                ordered.count(Wine.RIESLING) > 0
+                counted.count(Wine.RIESLING) > 0 && counted.count(Wine.RIOJA) > 0
                         ? Bottles.of(Wine.RIESLING, 1).with(Wine.RIOJA, 1)
                         : Bottles.NONE;
-        var singles = counted.minus(pair.among(counted));
+        var singles = counted.minus(pair);
         boolean isRed = wine == Wine.RIOJA || wine == Wine.BAROLO;
         int reds = singles.count(Wine.RIOJA) + singles.count(Wine.BAROLO);
         int bottles =
                 singles.wines().stream().mapToInt(it -> singles.count(it) * it.bottles()).sum();
         int percent = isRed && reds >= 3 ? 15 : bottles >= 6 ? 7 : 0;
         double saving = (double) (wine.price * percent / 100) * singles.count(wine);
-        if (pair.count(wine) > 0 && pair.among(counted).equals(pair)) {
+        if (pair.count(wine) > 0) {
             saving += (double) (pair.listPrice() - PAIR.price()) * wine.price / pair.listPrice();
         }
         return saving / counted.count(wine);

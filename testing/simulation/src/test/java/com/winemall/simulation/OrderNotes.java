@@ -143,7 +143,7 @@ final class OrderNotes {
     }
 
     private double unitPrice(Wine wine, Bottles counted) {
-        return wine.price - (hasDiscounts ? Discounts.perUnit(wine, counted, ordered) : 0);
+        return wine.price - (hasDiscounts ? Discounts.perUnit(wine, counted) : 0);
     }
 
     Duration timeToAct(OrderStatus status) {

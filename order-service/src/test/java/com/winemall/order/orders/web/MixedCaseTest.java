@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.NamedSaving;
+import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PriceRequest;
 import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PricedLine;
@@ -21,6 +22,8 @@ import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.order.Checkout;
+import com.winemall.order.orders.core.pricing.BillingBasis;
+import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.web.OrderView.OrderCase;
 import com.winemall.order.orders.web.OrderView.OrderCasePart;
@@ -28,6 +31,8 @@ import com.winemall.order.orders.web.OrderView.RequestedCase;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// An order of a case of two wines and a single bottle, with an automatic discount and a code.
 class MixedCaseTest {
@@ -92,6 +97,32 @@ class MixedCaseTest {
         assertThat(refunded.bought()).containsExactly(ONE_DUO, almaviva(1, 30_000));
         assertThat(refunded.removed()).containsExactly(almaviva(1, 30_000));
         assertThat(refunded.kept()).containsExactly(ONE_DUO);
+    }
+
+    @Test
+    void removing_the_case_leaves_the_single_with_its_own_saving() {
+        var order = priced().paid();
+        var parts = List.of(new OrderLine(ALMAVIVA, 1), new OrderLine(BAROLO, 1));
+
+        order.change(it -> it.adjustments().cancel(parts, BY_CUSTOMER));
+
+        var view = OrderView.of(order.order);
+        assertThat(view.cases()).isNull();
+        assertThat(view.savings()).containsExactly(new OrderView.OrderSaving(MEMBERS, 3_000));
+    }
+
+    @Test
+    void a_stored_order_whose_cases_do_not_dissolve_keeps_its_amounts() {
+        var order = priced().paid();
+        var parts = List.of(new OrderLine(ALMAVIVA, 1), new OrderLine(BAROLO, 1));
+        order.change(it -> it.adjustments().cancel(parts, BY_CUSTOMER));
+        var json = JsonMapper.shared();
+        ObjectNode stored = json.valueToTree(order.order.billing().basis());
+
+        var basis = json.treeToValue(stored.without("dissolvesCases"), BillingBasis.class);
+
+        var kept = order.order.lines().stream().map(it -> it.withUnits(it.quantity())).toList();
+        assertThat(basis.withDiscounts(kept)).extracting(LineItem::saving).containsExactly(0L, 0L);
     }
 
     private StoredOrder priced() {

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// @param deducted the amount that staff withheld from refunds
 /// @param priceTerms the automatic discounts, mixed cases and promo code under which the order was
 ///   priced; null if there were none
+/// @param dissolvesCases true if the bottles of an incomplete mixed case are singles, as in a new
+///   basket; null if they get no automatic discount. It is stored so that a bill never changes
 public record BillingBasis(
         long promoCodeMinimum,
         boolean promoCodeLapsed,
@@ -35,7 +37,8 @@ public record BillingBasis(
         long goodwill,
         long deliveryGoodwill,
         long deducted,
-        @Nullable PriceTerms priceTerms) {
+        @Nullable PriceTerms priceTerms,
+        @Nullable Boolean dissolvesCases) {
 
     public static final BillingBasis NONE = of(0, false);
 
@@ -45,7 +48,8 @@ public record BillingBasis(
 
     /// Returns what has to be stored beside a bill that the saga has just priced.
     public static BillingBasis of(long promoCodeMinimum, boolean isSentForFree) {
-        return new BillingBasis(promoCodeMinimum, false, isSentForFree, List.of(), 0, 0, 0, null);
+        return new BillingBasis(
+                promoCodeMinimum, false, isSentForFree, List.of(), 0, 0, 0, null, null);
     }
 
     /// Fills in the lines from the bill if they are not stored yet. That is the case until the bill
@@ -97,14 +101,20 @@ public record BillingBasis(
                 goodwill,
                 deliveryGoodwill,
                 deducted,
-                canSave ? terms : null);
+                canSave ? terms : null,
+                (terms != null && !terms.cases().isEmpty()) ? Boolean.TRUE : null);
     }
 
     /// Returns the basis of a new order for the remaining units of this one, under the same terms.
+    /// It redeems its own promo code.
     public BillingBasis forSuccessor(List<LineItem> remaining) {
         return priceTerms == null
                 ? NONE
-                : NONE.withPriceTerms(priceTerms.withCompleteCasesIn(unitsOf(remaining)));
+                : NONE.withPriceTerms(
+                        new PriceTerms(
+                                priceTerms.wines(),
+                                priceTerms.rules(),
+                                completeCasesIn(remaining)));
     }
 
     /// Returns the mixed cases that these lines fill.
@@ -161,7 +171,7 @@ public record BillingBasis(
         if (priceTerms == null) {
             return kept;
         }
-        var savings = priceTerms.savingsByWine(counted(kept));
+        var savings = PriceTerms.sumByWine(savingsOn(priceTerms, kept));
         return kept.stream()
                 .map(it ->
                         it.quantity() == 0
@@ -181,7 +191,7 @@ public record BillingBasis(
             return List.of();
         }
         var basis = completedBy(bill);
-        var earned = priceTerms.savingsOn(basis.counted(bill.lines()));
+        var earned = basis.savingsOn(priceTerms, bill.lines());
         List<PriceTerms.Saving> parts = new ArrayList<>();
         for (var line : bill.lines()) {
             var wine = line.productId();
@@ -221,8 +231,13 @@ public record BillingBasis(
         return priceTerms == null ? priced : priceTerms.itemsOf(priced);
     }
 
-    private List<PricedLine> counted(List<LineItem> kept) {
-        return kept.stream().map(it -> it.priced().withQuantity(countedUnitsOf(it))).toList();
+    private List<PriceTerms.Saving> savingsOn(PriceTerms terms, List<LineItem> kept) {
+        var counted = kept.stream().map(it -> it.withUnits(countedUnitsOf(it))).toList();
+        var applied =
+                Boolean.TRUE.equals(dissolvesCases)
+                        ? terms.withCompleteCasesIn(unitsOf(counted))
+                        : terms;
+        return applied.savingsOn(counted.stream().map(LineItem::priced).toList());
     }
 
     private int countedUnitsOf(LineItem kept) {
@@ -238,7 +253,8 @@ public record BillingBasis(
                 goodwill,
                 deliveryGoodwill,
                 deducted,
-                priceTerms);
+                priceTerms,
+                dissolvesCases);
     }
 
     public BillingBasis withPromoCodeLapsed(boolean hasLapsed) {
@@ -250,7 +266,8 @@ public record BillingBasis(
                 goodwill,
                 deliveryGoodwill,
                 deducted,
-                priceTerms);
+                priceTerms,
+                dissolvesCases);
     }
 
     private BillingBasis plus(long forOrder, long forDelivery, long deduction) {
@@ -262,7 +279,8 @@ public record BillingBasis(
                 goodwill + forOrder,
                 deliveryGoodwill + forDelivery,
                 deducted + deduction,
-                priceTerms);
+                priceTerms,
+                dissolvesCases);
     }
 
     private BillingBasis with(List<Line> next) {
@@ -274,7 +292,8 @@ public record BillingBasis(
                 goodwill,
                 deliveryGoodwill,
                 deducted,
-                priceTerms);
+                priceTerms,
+                dissolvesCases);
     }
 
     public boolean keepsNothing() {

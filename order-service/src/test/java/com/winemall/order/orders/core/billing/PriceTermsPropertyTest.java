@@ -19,8 +19,10 @@ import com.winemall.order.orders.core.pricing.BillingBasis;
 import com.winemall.order.orders.core.pricing.LineItem;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -58,10 +60,15 @@ class PriceTermsPropertyTest {
                         .isEqualTo(
                                 priceOf(
                                         kept,
-                                        completed.priceTerms(),
+                                        completed.priceTerms().withCompleteCasesIn(unitsOf(kept)),
                                         completed.promoCodeMinimum()));
             }
         }
+    }
+
+    private static Map<ProductId, Integer> unitsOf(List<PricedLine> lines) {
+        return lines.stream()
+                .collect(Collectors.toMap(PricedLine::productId, PricedLine::quantity));
     }
 
     /// Prices a new basket.
@@ -199,7 +206,7 @@ class PriceTermsPropertyTest {
                         random.nextBoolean() ? null : 1 + random.nextLong(200_000),
                         new WineSelection(List.of(), someOf(lines, random)),
                         random.nextInt(3) == 0);
-        var terms = new PriceTerms(wines, rules, cases, code);
+        var terms = new PriceTerms(wines, rules, cases, code).withCompleteCasesIn(unitsOf(lines));
 
         long subtotal = lines.stream().mapToLong(it -> it.unitPrice() * it.quantity()).sum();
         long discount = subtotal - priceOf(lines, terms, 0);
