@@ -134,7 +134,7 @@ final class ReturnRules {
                 : StockBatch.merged(command.writtenOff()).getOrDefault(productId, 0);
     }
 
-    private void endHold(Hold hold) {
+    void endHold(Hold hold) {
         switch (hold.state()) {
             case State.Held _ -> {
                 holds.put(hold.to(new State.Released()));

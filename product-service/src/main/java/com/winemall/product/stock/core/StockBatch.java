@@ -289,9 +289,14 @@ public final class StockBatch {
         boolean sold = lines.stream().allMatch(hold -> hold.state() instanceof State.Committed);
         boolean held = lines.stream().allMatch(hold -> hold.state() instanceof State.Held);
         if (lines.isEmpty() || (!sold && !held)) {
-            return lines.stream().anyMatch(hold -> hold.state() instanceof State.SoldAtPos)
-                    ? new StockSoldAtPos(command.commandId(), command.orderId())
-                    : new StockCommitRejected(command.commandId(), command.orderId());
+            if (lines.stream().anyMatch(hold -> hold.state() instanceof State.SoldAtPos)) {
+                return new StockSoldAtPos(command.commandId(), command.orderId());
+            }
+            // A late extension would renew an expired hold, and a duplicate command then sell it.
+            if (lines.stream().anyMatch(hold -> hold.state() instanceof State.Expired)) {
+                lines.forEach(returns::endHold);
+            }
+            return new StockCommitRejected(command.commandId(), command.orderId());
         }
         for (var hold : lines) {
             if (hold.state() instanceof State.Held(var until)) {

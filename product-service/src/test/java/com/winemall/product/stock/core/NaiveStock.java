@@ -316,6 +316,8 @@ final class NaiveStock {
         if (owner != null && owner.state == State.HELD) {
             owner.state = State.COMMITTED;
             onHand.merge(owner.wine, -owner.quantity, Integer::sum);
+        } else if (owner != null && owner.state == State.EXPIRED) {
+            owner.state = State.RELEASED;
         }
         return isSold(command.orderId())
                 ? new StockCommitted(command.commandId(), command.orderId())

@@ -439,6 +439,18 @@ class StockBatchTest {
     }
 
     @Test
+    void a_rejected_commit_stays_rejected_after_a_late_extension() {
+        stocks.put(ALMAVIVA, 5);
+        reserve(order(1), units(ALMAVIVA, 4));
+        now = NOON.plus(HOLD);
+        assertThat(commit(order(1), units(ALMAVIVA, 4))).isInstanceOf(StockCommitRejected.class);
+
+        assertThat(grantTime(order(1))).isInstanceOf(HoldNotExtended.class);
+
+        assertThat(commit(order(1), units(ALMAVIVA, 4))).isInstanceOf(StockCommitRejected.class);
+    }
+
+    @Test
     void time_that_the_shop_has_granted_leaves_sold_units_sold() {
         stocks.put(ALMAVIVA, 5);
         reserve(order(1), units(ALMAVIVA, 4));
