@@ -125,6 +125,29 @@ class ArchitectureTest {
                     .should()
                     .dependOnClassesThat(type(LockedOrder.class));
 
+    /// The rules call each other in one direction. They all share the `OrderBatch`.
+    @ArchTest
+    static final ArchRule THE_RULES_FORM_NO_CYCLE =
+            slices().assignedFrom(new RuleClasses()).should().beFreeOfCycles();
+
+    /// Makes each class of the rules, with its nested classes, a slice.
+    private static final class RuleClasses implements SliceAssignment {
+
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+            var outermost = type.getName().replaceFirst("\\$.*", "");
+            return type.getPackageName().equals(OrderBatch.class.getPackageName())
+                            && !outermost.equals(OrderBatch.class.getName())
+                    ? SliceIdentifier.of(outermost)
+                    : SliceIdentifier.ignore();
+        }
+
+        @Override
+        public String getDescription() {
+            return "the classes of the order rules";
+        }
+    }
+
     @ArchTest
     static final ArchRule THE_CORE_HAS_NO_PUBLIC_MUTABLE_FIELDS =
             fields().that()

@@ -209,8 +209,7 @@ class FulfilmentController {
         var order =
                 orderOrThrow(
                         id,
-                        orderChanges.change(
-                                new OrderId(id), it -> it.fulfilment().switchTo(requested)));
+                        orderChanges.change(new OrderId(id), it -> it.box().switchTo(requested)));
         log.atInfo()
                 .addKeyValue("orderId", id)
                 .addKeyValue("callerId", caller.id())

@@ -332,7 +332,7 @@ final class StaffActions {
                 Place.of(context.order()) == Place.STORE
                         ? context.oneOf(Place.ADDRESSES)
                         : Place.STORE;
-        if (context.change(it -> it.fulfilment().switchTo(place.fulfilment)) instanceof Done) {
+        if (context.change(it -> it.box().switchTo(place.fulfilment)) instanceof Done) {
             context.log("The office switches %s to %s.", notes, place);
             context.shop().boxOf(notes).forEach(it -> it.paidFor = Place.STORE);
             notes.promisedUntil.remove(READY);

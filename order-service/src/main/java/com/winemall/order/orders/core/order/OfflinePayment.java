@@ -31,6 +31,9 @@ public record OfflinePayment(
         List<MoneyEntry> entries,
         @Nullable Instant underpaidUntil) {
 
+    /// Each change of method or store sends an email.
+    public static final int CHOICES_MAX = 5;
+
     public OfflinePayment {
         entries = List.copyOf(entries);
     }

@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 /// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record AdjustmentRules(Order order, OrderBatch batch) {
 
+    static final String PACKED =
+            "The order is being packed. Withdraw from it, or ask the shop to cancel it";
     private static final String IN_DOUBT =
             "The shop is checking the records of this order. No part of it can be refunded until that is done";
 
@@ -46,7 +48,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
             return notPossible("The order is " + order.status());
         }
         if (order.needsStaffFor(cancellation)) {
-            return notPossible(OrderCancellationRules.PACKED);
+            return notPossible(PACKED);
         }
         var split = LineSplit.of(order.lines(), lines).orElse(null);
         if (split == null) {
@@ -56,7 +58,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
             if (new BoxRules(order, batch).prevents(cancellation)) {
                 return notPossible(BoxRules.HAS_ADDED_ORDERS);
             }
-            new OrderCancellationRules(order, batch).end(cancellation);
+            new ConsequenceRules(order, batch).end(cancellation);
             return new Outcome.Settled(order);
         }
         boolean isPaid = captured() != null;
@@ -337,7 +339,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
             writeOff(split);
         }
         // The cancellation has no message for the customer, because the refund carries it.
-        new OrderCancellationRules(order, batch)
+        new ConsequenceRules(order, batch)
                 .end(
                         new Order.Cancellation(CancelReason.OPERATOR, request.reason()),
                         isCustomersChoice);
@@ -395,8 +397,8 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
                 .forEach(it -> batch.adjustments.put(it.withoutNotes()));
     }
 
-    private WithdrawalRules withdrawals() {
-        return new WithdrawalRules(order, batch);
+    private OpenWithdrawals withdrawals() {
+        return new OpenWithdrawals(order, batch);
     }
 
     private BillingRules billing() {

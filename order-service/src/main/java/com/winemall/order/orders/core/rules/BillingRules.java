@@ -8,8 +8,10 @@ import com.winemall.order.orders.core.billing.Box;
 import com.winemall.order.orders.core.billing.BoxMember;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.pricing.LineItem;
+import com.winemall.order.orders.core.refunds.Refund;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /// Stores the bills that [Box] computes, and refunds each order any decrease.
@@ -111,8 +113,25 @@ record BillingRules(Order order, OrderBatch batch) {
                 order.changeBilling(billing -> billing.withRefunded(true));
             }
             batch.payments.put(payment.partlyRefunded(amount, batch.now));
-            new RefundRules(order, batch).request(id.value(), amount);
+            requestRefund(id.value(), amount);
         }
         return Adjustment.requested(id, order, difference, removed, batch.now);
+    }
+
+    /// Requests a refund. Idempotent by refund ID.
+    ///
+    /// @param amount the amount in minor units; 0 needs no refund
+    void requestRefund(UUID id, long amount) {
+        if (amount > 0 && batch.refunds.of(order).stream().noneMatch(it -> it.id().equals(id))) {
+            var refund =
+                    Refund.requested(
+                            id, order.id(), amount, batch.now, batch.now.plus(Refund.LEASE));
+            if (Objects.requireNonNull(batch.payments.find(order)).isOffline()) {
+                batch.refunds.put(refund.dueFromStaff(batch.now));
+                new CorrectionRules(order, batch).reconcileBalance();
+            } else {
+                batch.requestedRefunds.add(batch.refunds.put(refund));
+            }
+        }
     }
 }

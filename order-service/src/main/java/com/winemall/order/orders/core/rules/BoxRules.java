@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Combined shipping: sends several of a customer's orders in one box, with one delivery charge and
 /// one packing slip (ADR 82). Each order keeps its own payment, refunds and saga. Shipping steps
@@ -128,9 +129,60 @@ public record BoxRules(Order order, OrderBatch batch) {
                     batch.publish(OrderEvents.addressChanged(other, byStaff, batch.settings));
                 }
             }
-            rulesOf(order).refundIfCheaper(former, requested);
+            refundIfCheaper(former, requested);
         }
         return outcome;
+    }
+
+    /// Lets staff switch a paid order to pick-up, to another store or to delivery. A delivery that
+    /// is no longer needed is refunded. A new one is free, because an order has only one payment.
+    public Outcome switchTo(Fulfilment requested) {
+        if (!order.status().isInShop()) {
+            return new Outcome.WrongStatus(order);
+        }
+        if (requested.equals(order.fulfilment())) {
+            return new Outcome.Done(order);
+        }
+        var rejection = switchRejection(requested);
+        if (rejection != null) {
+            return rejection;
+        }
+        if (order.status() == OrderStatus.READY) {
+            order.dispatch().withdrawReadiness();
+        }
+        var former = order.fulfilment();
+        order.dispatch().changeAddress(requested, new VatRules(order, batch).rebookTo(requested));
+        batch.publish(OrderEvents.addressChanged(order, true, batch.settings));
+        if (requested.type() == Fulfilment.Type.PICKUP) {
+            order.dispatch().setSentToCellar(false);
+            new BillingRules(order, batch).refundDelivery();
+        } else {
+            refundIfCheaper(former, requested);
+        }
+        return new Outcome.Done(order);
+    }
+
+    private @Nullable Outcome switchRejection(Fulfilment requested) {
+        if (order.hold() != null) {
+            return new Outcome.OnHold(order.hold());
+        }
+        if (order.handover().packedAt() != null) {
+            return new Outcome.Packed();
+        }
+        // If its payment were corrected, the order would again await payment at pick-up.
+        if (order.offline().paysAtPickup() && requested.type() == Fulfilment.Type.DELIVERY) {
+            return new Outcome.NotForDelivery(order);
+        }
+        boolean isAlone = batch.othersInBoxOf(order).stream().allMatch(it -> it.status().isEnded());
+        return isAlone ? null : new Outcome.BoxIsShared();
+    }
+
+    /// Gives a paid box the rate of its new zone if that is lower, and refunds the difference. Call
+    /// it when all orders of the box have the new address and its VAT.
+    private void refundIfCheaper(@Nullable Fulfilment former, Fulfilment requested) {
+        rulesOf(order)
+                .lowerRateAfterMove(former, requested)
+                .ifPresent(new BillingRules(order, batch)::lowerDeliveryRate);
     }
 
     /// Records that the cellar gets the paid orders of the box to pack. Idempotent.

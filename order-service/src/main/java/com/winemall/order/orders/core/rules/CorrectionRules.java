@@ -88,7 +88,7 @@ record CorrectionRules(Order order, OrderBatch batch) {
 
         var least = new DeadlineRules(order, batch).windowFor(ledger.method(), TIME_TO_PAY_MIN);
         var remaining = Collections.max(List.of(Duration.between(paidAt, promised), least));
-        var deadline = new OfflinePaymentRules(order, batch).startTimeToPay(remaining);
+        var deadline = new DeadlineRules(order, batch).startTimeToPay(remaining);
         order.offline()
                 .setOfflinePayment(
                         ledger.withUsed(0)

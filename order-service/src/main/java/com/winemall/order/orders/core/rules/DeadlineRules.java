@@ -12,6 +12,7 @@ import com.winemall.order.orders.core.rules.ExtensionRules.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -206,6 +207,14 @@ public record DeadlineRules(Order order, OrderBatch batch) {
             }
         }
         return Duration.between(batch.now, end.atZone(law.zone()).toInstant());
+    }
+
+    /// Starts the payment window and returns its deadline.
+    Instant startTimeToPay(Duration within) {
+        // The present deadline may be the later one, and must not lose its closed days.
+        skipClosedDays();
+        return startUntil(QuietHours.deadline(batch.now, within, batch.settings.law().zone()))
+                .truncatedTo(ChronoUnit.SECONDS);
     }
 
     /// Starts the pick-up window and returns its deadline.

@@ -5,6 +5,8 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.refunds.OrderDispute;
+import com.winemall.order.orders.core.refunds.Refund;
+import com.winemall.order.orders.core.refunds.RefundState;
 import com.winemall.order.orders.core.refunds.ReturnedMoney.Kind;
 import java.util.List;
 import java.util.Objects;
@@ -147,8 +149,16 @@ public record DisputeRules(Order order, OrderBatch batch) {
         if (existing.decidedBy() == null || payment == null) {
             return existing.dispute().amount();
         }
-        long notRefunded = payment.amount() - new RefundRules(order, batch).confirmedAmount();
+        long notRefunded = payment.amount() - confirmedRefunds();
         return Math.min(existing.dispute().amount(), notRefunded);
+    }
+
+    /// Returns the sum of the refunds that the provider has confirmed, in minor units.
+    private long confirmedRefunds() {
+        return batch.refunds.of(order).stream()
+                .filter(it -> it.state() == RefundState.REFUNDED)
+                .mapToLong(Refund::amount)
+                .sum();
     }
 
     private boolean isFullyChargedBack() {

@@ -123,7 +123,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
                         new PaymentExtended(
                                 order.id(), order.version(), request.paymentDueAt(), heldUntil));
                 if (isForOfflinePayment && !order.offline().awaitsLongerHold()) {
-                    new OfflinePaymentRules(order, batch).publishInstructions();
+                    new PaymentRequestRules(order, batch).publishInstructions();
                 }
             }
             case HoldNotExtended _ -> {

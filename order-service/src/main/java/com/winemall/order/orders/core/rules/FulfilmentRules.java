@@ -11,6 +11,7 @@ import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.pricing.Bill;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         order.changeBilling(billing ->
                 billing.withBasis(billing.basis().withSent(settings().chargesDelivery(requested))));
         if (changesStore) {
-            new OfflinePaymentRules(order, batch).storeChanged();
+            new PaymentRequestRules(order, batch).storeChanged();
         }
         return new Outcome.Done(order);
     }
@@ -124,49 +125,6 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         return (byStaff ? order.handover().packedAt() : order.handover().inCellarSince()) != null;
     }
 
-    /// Lets staff switch a paid order to pick-up, to another store or to delivery. A delivery that
-    /// is no longer needed is refunded. A new one is free, because an order has only one payment.
-    public Outcome switchTo(Fulfilment requested) {
-        if (!order.status().isInShop()) {
-            return new Outcome.WrongStatus(order);
-        }
-        if (requested.equals(order.fulfilment())) {
-            return new Outcome.Done(order);
-        }
-        var rejection = switchRejection(requested);
-        if (rejection != null) {
-            return rejection;
-        }
-        if (order.status() == OrderStatus.READY) {
-            order.dispatch().withdrawReadiness();
-        }
-        var former = order.fulfilment();
-        order.dispatch().changeAddress(requested, new VatRules(order, batch).rebookTo(requested));
-        batch.publish(OrderEvents.addressChanged(order, true, batch.settings));
-        if (requested.type() == Fulfilment.Type.PICKUP) {
-            order.dispatch().setSentToCellar(false);
-            new BillingRules(order, batch).refundDelivery();
-        } else {
-            refundIfCheaper(former, requested);
-        }
-        return new Outcome.Done(order);
-    }
-
-    private @Nullable Outcome switchRejection(Fulfilment requested) {
-        if (order.hold() != null) {
-            return new Outcome.OnHold(order.hold());
-        }
-        if (order.handover().packedAt() != null) {
-            return new Outcome.Packed();
-        }
-        // If its payment were corrected, the order would again await payment at pick-up.
-        if (order.offline().paysAtPickup() && requested.type() == Fulfilment.Type.DELIVERY) {
-            return new Outcome.NotForDelivery(order);
-        }
-        boolean isAlone = batch.othersInBoxOf(order).stream().allMatch(it -> it.status().isEnded());
-        return isAlone ? null : new Outcome.BoxIsShared();
-    }
-
     /// An address can be corrected within its country, even if the shop has stopped sending there.
     private boolean staysInUnservedCountry(Fulfilment requested) {
         return order.handover().hasSameCountryAs(requested)
@@ -189,19 +147,17 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         return deliveryChangeTo(requested).isDearer();
     }
 
-    /// Gives a paid box the rate of its new zone if that is lower, and refunds the difference. Call
-    /// it when all orders of the box have the new address and its VAT. A box of which a parcel has
+    /// Returns the rate of a paid box's new zone, if that is lower. A box of which a parcel has
     /// left keeps its rate.
-    void refundIfCheaper(@Nullable Fulfilment former, Fulfilment requested) {
+    Optional<DeliveryRate> lowerRateAfterMove(@Nullable Fulfilment former, Fulfilment requested) {
         boolean hasChangedZone = !settings().rateTo(requested).equals(settings().rateTo(former));
-        if (hasChangedZone
-                && isBoxPaid()
-                && ordersInBox().stream().noneMatch(it -> it.status().isDispatched())) {
-            var change = deliveryChangeTo(requested);
-            if (change.isCheaper()) {
-                new BillingRules(order, batch).lowerDeliveryRate(change.rate());
-            }
+        if (!hasChangedZone
+                || !isBoxPaid()
+                || ordersInBox().stream().anyMatch(it -> it.status().isDispatched())) {
+            return Optional.empty();
         }
+        var change = deliveryChangeTo(requested);
+        return change.isCheaper() ? Optional.of(change.rate()) : Optional.empty();
     }
 
     private boolean isBoxPaid() {

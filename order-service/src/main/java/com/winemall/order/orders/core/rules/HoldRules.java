@@ -2,7 +2,10 @@ package com.winemall.order.orders.core.rules;
 
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.pricing.LineItem;
+import com.winemall.order.orders.core.pricing.LineSplit;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Places and releases each [FulfilmentHold], and decides whether an order may be fulfilled.
@@ -86,12 +89,31 @@ public record HoldRules(Order order, OrderBatch batch) {
         if (batch.isShippingStopped()) {
             return new Outcome.ShippingStopped();
         }
-        if (new ReplacementRules(order, batch).isNoLongerPaidFor()) {
+        if (isUnpaidReplacement()) {
             return new Outcome.ReplacementNotPaidFor();
         }
         // The box may have been filled before units were cancelled or refunded.
         return order.handover().contentsChangedAt() == null
                 ? null
                 : new Outcome.ContentsNotChecked();
+    }
+
+    /// Returns whether this is a replacement that must not ship, because the original bottles were
+    /// refunded or the payment is disputed or charged back.
+    private boolean isUnpaidReplacement() {
+        var id = order.placement().replaces();
+        if (id == null) {
+            return false;
+        }
+        var first = batch.otherOrders.of(Set.of(id)).iterator().next();
+        return !first.status().isDispatched()
+                || first.hold() != null
+                || first.isRefunded()
+                || LineSplit.of(
+                                first.lines(),
+                                order.bill().remainingLines().stream()
+                                        .map(LineItem::toOrderLine)
+                                        .toList())
+                        .isEmpty();
     }
 }

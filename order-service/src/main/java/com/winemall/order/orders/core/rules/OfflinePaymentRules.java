@@ -1,9 +1,7 @@
 package com.winemall.order.orders.core.rules;
 
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.contracts.QuietHours;
 import com.winemall.contracts.order.OrderEvent.OfflinePaymentRecorded;
-import com.winemall.contracts.order.OrderEvent.PaymentMethodChosen;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.fulfilment.Pickup;
@@ -17,7 +15,6 @@ import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -31,9 +28,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record OfflinePaymentRules(Order order, OrderBatch batch) {
-
-    /// Each change of method or store sends an email.
-    static final int CHOICES_MAX = 5;
 
     /// The entries are stored in the order's row.
     static final int ENTRIES_MAX = 50;
@@ -56,6 +50,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
             // Otherwise a late polling job would end the order before product-service has replied.
             order.grace().start();
         }
+        var deadlines = new DeadlineRules(order, batch);
         var before = order.offlinePayment();
         boolean isNew = before == null || before.method() != choice.method();
         if (isNew) {
@@ -65,11 +60,9 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
                                     ? new OfflinePayment(
                                             choice.method(),
                                             1,
-                                            startTimeToPay(
-                                                    new DeadlineRules(order, batch)
-                                                            .windowFor(
-                                                                    choice.method(),
-                                                                    choice.within())),
+                                            deadlines.startTimeToPay(
+                                                    deadlines.windowFor(
+                                                            choice.method(), choice.within())),
                                             null,
                                             0,
                                             List.of(),
@@ -92,7 +85,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         if (order.offline().awaitsLongerHold()) {
             new ExtensionRules(order, batch).grantAtLeast(ledger().keptUntil());
         } else if (isNew) {
-            publishInstructions();
+            new PaymentRequestRules(order, batch).publishInstructions();
         }
         return Optional.empty();
     }
@@ -107,7 +100,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         var before = order.offlinePayment();
         if (before != null
                 && before.method() != choice.method()
-                && before.choices() >= CHOICES_MAX) {
+                && before.choices() >= OfflinePayment.CHOICES_MAX) {
             return Optional.of(new PayOrder.Outcome.MethodIsFixed(order));
         }
         long total =
@@ -117,50 +110,6 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         return choice.expectedTotal() != null && total > choice.expectedTotal()
                 ? Optional.of(new PayOrder.Outcome.TotalIncreased(order))
                 : Optional.empty();
-    }
-
-    /// Starts the payment window and returns its deadline.
-    Instant startTimeToPay(Duration within) {
-        var deadlines = new DeadlineRules(order, batch);
-        // The present deadline may be the later one, and must not lose its closed days.
-        deadlines.skipClosedDays();
-        return deadlines
-                .startUntil(QuietHours.deadline(batch.now, within, batch.settings.law().zone()))
-                .truncatedTo(ChronoUnit.SECONDS);
-    }
-
-    /// Called when an order that has a pick-up code moves to another store.
-    void storeChanged() {
-        if (!order.offline().awaitsLongerHold() && ledger().choices() < CHOICES_MAX) {
-            order.offline().setOfflinePayment(ledger().changedTo(PaymentMethod.AT_PICKUP));
-            publishInstructions();
-        }
-    }
-
-    /// Sends the payment instructions, once the stock is held until the deadline.
-    void publishInstructions() {
-        var store =
-                order.offline().paysAtPickup()
-                        ? batch.settings
-                                .fulfilment()
-                                .storeEvenIfRemoved(order.handover().storeId())
-                                .orElse(null)
-                        : null;
-        order.revision().touch();
-        batch.publish(
-                new PaymentMethodChosen(
-                        order.id(),
-                        order.version(),
-                        order.customerId(),
-                        ledger().method(),
-                        order.offline().amountToCover(),
-                        Objects.requireNonNull(order.deadline().paymentDueAt()),
-                        order.dispatch().code(),
-                        store == null ? null : store.name(),
-                        store == null ? null : store.address(),
-                        store == null ? null : store.hours(),
-                        batch.now,
-                        OrderEvents.items(order)));
     }
 
     /// Records an entry in any order status, because the money has already moved. Idempotent by
@@ -270,7 +219,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         }
         publishAndPay(kind, entry.amount(), by);
         if (isReopened && order.status() == OrderStatus.NOTPAYED) {
-            publishInstructions();
+            new PaymentRequestRules(order, batch).publishInstructions();
         }
     }
 
@@ -279,7 +228,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         var by = Objects.requireNonNull(order.checkout().placedBy()).name();
         publishAndPay(OfflinePaymentRecorded.Kind.RECEIVED, ledger().received(), by);
         if (order.status() == OrderStatus.NOTPAYED && !order.offline().isCovered()) {
-            publishInstructions();
+            new PaymentRequestRules(order, batch).publishInstructions();
         }
     }
 
@@ -323,11 +272,6 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         new PaymentRules(order, batch).startOffline(ledger().method());
         order.offline().setOfflinePayment(ledger().withUsed(order.total()));
         return true;
-    }
-
-    /// Lowers what the customer owes by a refund that is not paid out.
-    void credit(long amount) {
-        change(ledger().withUsed(ledger().used() - amount));
     }
 
     private void change(OfflinePayment next) {

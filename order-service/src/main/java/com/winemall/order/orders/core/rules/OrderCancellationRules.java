@@ -9,23 +9,20 @@ import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.pricing.LineItem;
 import java.util.List;
 
-/// Cancels a whole order, and starts its compensation.
+/// Decides whether a whole order can be cancelled.
 record OrderCancellationRules(Order order, OrderBatch batch) {
-
-    static final String PACKED =
-            "The order is being packed. Withdraw from it, or ask the shop to cancel it";
 
     /// Cancels an unshipped order. If the saga is still processing it, this requests the
     /// cancellation asynchronously. Idempotent.
     CancellationOutcome cancel(Order.Cancellation cancellation) {
         if (order.needsStaffFor(cancellation)) {
-            return new CancellationOutcome.NotPossible(order, PACKED);
+            return new CancellationOutcome.NotPossible(order, AdjustmentRules.PACKED);
         }
         if (new BoxRules(order, batch).prevents(cancellation)) {
             return new CancellationOutcome.NotPossible(order, BoxRules.HAS_ADDED_ORDERS);
         }
         if (order.status().isImmediatelyCancellable()) {
-            end(cancellation);
+            new ConsequenceRules(order, batch).end(cancellation);
             return new CancellationOutcome.Done(order);
         }
         if (order.status().awaitsSagaOutcome() && order.progress().cancellation() == null) {
@@ -72,20 +69,5 @@ record OrderCancellationRules(Order order, OrderBatch batch) {
         if (order.status() != OrderStatus.PREPARING || !canBeSent) {
             cancel(new Order.Cancellation(CancelReason.CUSTOMER_REQUEST, null));
         }
-    }
-
-    /// Ends the order and immediately starts to void or refund its payment. The saga then releases
-    /// the stock and the coupon, and replies with [OrderCanceled].
-    void end(Order.Cancellation cancellation) {
-        end(cancellation, cancellation.reason() == CancelReason.CUSTOMER_REQUEST);
-    }
-
-    void end(Order.Cancellation cancellation, boolean isCustomersChoice) {
-        new BillingRules(order, batch).orderEnds(isCustomersChoice);
-        order.end(cancellation, batch.resendAt());
-        new PaymentRules(order, batch).voidOrRefund(null);
-        new BoxRules(order, batch).orderEnded();
-        new WithdrawalRules(order, batch).orderEnded();
-        batch.publish(OrderEvents.ended(order, cancellation.note()));
     }
 }

@@ -5,6 +5,7 @@ import com.winemall.contracts.QuietHours;
 import com.winemall.contracts.order.OrderEvent.PaymentMethodChosen;
 import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
 import com.winemall.contracts.order.TransferAccount;
+import com.winemall.order.orders.core.order.OfflinePayment;
 import com.winemall.order.orders.core.order.Order;
 import java.time.Duration;
 import java.util.Objects;
@@ -22,6 +23,41 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
         if (request != null && request.method() == PaymentMethod.TRANSFER && request.amount() > 0) {
             publish(request, account);
         }
+    }
+
+    /// Called when an order that has a pick-up code moves to another store.
+    void storeChanged() {
+        if (!order.offline().awaitsLongerHold()
+                && ledger().choices() < OfflinePayment.CHOICES_MAX) {
+            order.offline().setOfflinePayment(ledger().changedTo(PaymentMethod.AT_PICKUP));
+            publishInstructions();
+        }
+    }
+
+    /// Sends the payment instructions, once the stock is held until the deadline.
+    void publishInstructions() {
+        var store =
+                order.offline().paysAtPickup()
+                        ? batch.settings
+                                .fulfilment()
+                                .storeEvenIfRemoved(order.handover().storeId())
+                                .orElse(null)
+                        : null;
+        order.revision().touch();
+        batch.publish(
+                new PaymentMethodChosen(
+                        order.id(),
+                        order.version(),
+                        order.customerId(),
+                        ledger().method(),
+                        order.offline().amountToCover(),
+                        Objects.requireNonNull(order.deadline().paymentDueAt()),
+                        order.dispatch().code(),
+                        store == null ? null : store.name(),
+                        store == null ? null : store.address(),
+                        store == null ? null : store.hours(),
+                        batch.now,
+                        OrderEvents.items(order)));
     }
 
     /// Sends a new request if the batch has changed it.
@@ -92,5 +128,9 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
                         OrderEvents.items(order),
                         order.bill().discount(),
                         OrderEvents.savings(order, order.bill())));
+    }
+
+    private OfflinePayment ledger() {
+        return Objects.requireNonNull(order.offlinePayment());
     }
 }

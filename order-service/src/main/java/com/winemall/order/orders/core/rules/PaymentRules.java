@@ -161,7 +161,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// Starts a payment without waiting for the customer. It succeeds if the order costs nothing,
     /// or if the provider already has the money.
     void startWithoutCard() {
-        requestStep(startAttempt(PaymentToken.NONE));
+        consequences().requestStep(startAttempt(PaymentToken.NONE));
     }
 
     /// Starts an offline payment recorded by staff. [#confirmOffline] follows in the same
@@ -210,7 +210,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
             case Rejected(var reason) -> declined(payment, reason);
             case AmountMismatch _ -> {
                 order.grace().setCustomerAtProvider(false);
-                end(CancelReason.AMOUNT_MISMATCH, AmountMismatch.REASON);
+                consequences().endUnpaid(CancelReason.AMOUNT_MISMATCH, AmountMismatch.REASON);
             }
             case NotProcessed(var reason) -> {
                 if (response.equals(NotProcessed.RATE_LIMITED)) {
@@ -223,8 +223,9 @@ public record PaymentRules(Order order, OrderBatch batch) {
                 failed(payment, "the customer has to act at the provider's page");
             }
             case AwaitingStockCommit _ -> scheduleResend(payment);
-            case Captured _ -> applyCapture(payment);
-            case CaptureRejected(var reason) -> end(CancelReason.OVERDUE, reason);
+            case Captured _ -> consequences().paid(payment);
+            case CaptureRejected(var reason) ->
+                    consequences().endUnpaid(CancelReason.OVERDUE, reason);
             case Voided _ when payment.isOffline() ->
                     batch.payments.put(payment.earlierAttemptClosed(now));
             case Voided _ -> {
@@ -235,13 +236,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
                 recordDuplicatePayment(amount, isUnrefunded);
                 batch.payments.put(payment.earlierAttemptClosed(now));
             }
-            case RefundDue(var amount) -> {
-                batch.payments.put(payment.refundRequested(now));
-                order.revision().touch();
-                // An order ends only once, so its id can serve as the id of its final refund.
-                new RefundRules(order, batch)
-                        .request(order.id().value(), finalRefundAmount(payment, amount));
-            }
+            case RefundDue(var amount) -> consequences().refundEndedOrder(payment, amount);
             case RefundRejected(var reason) -> {
                 var delay = batch.settings.payments().refundRetryDelay();
                 batch.payments.put(payment.refundRejected(delay, reason, now));
@@ -249,15 +244,6 @@ public record PaymentRules(Order order, OrderBatch batch) {
             case Unknown unknown -> scheduleRetry(payment, unknown);
         }
         return true;
-    }
-
-    /// Returns the amount to refund when the order ends. In a combined shipment, a part may have
-    /// been refunded meanwhile, and the delivery charge of the remaining orders (`keptForBox`) is
-    /// withheld.
-    private long finalRefundAmount(Payment payment, long due) {
-        return order.handover().boxId() == null || payment.capturedAt() == null
-                ? due
-                : payment.refundableAmount() - order.billing().keptForBox();
     }
 
     /// Applies the provider's record of the payment, which was looked up after a webhook.
@@ -328,7 +314,10 @@ public record PaymentRules(Order order, OrderBatch batch) {
         }
         // From here on the order has already ended. It stays ended, and the money is returned.
         if (payment == null) {
-            requestStep(Payment.unsolicited(order.id(), amount, batch.settings.mode(), batch.now));
+            consequences()
+                    .requestStep(
+                            Payment.unsolicited(
+                                    order.id(), amount, batch.settings.mode(), batch.now));
             return true;
         }
         if (payment.capturedAt() != null) {
@@ -339,7 +328,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
             // The in-flight request to void the payment may have read it before the money arrived.
             return false;
         }
-        requestStep(payment.returning(null, batch.now));
+        consequences().requestStep(payment.returning(null, batch.now));
         return true;
     }
 
@@ -384,7 +373,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     private void failed(Payment payment, String reason) {
         if (!new GraceRules(order, batch).isPayable()
                 && !new DeadlineRules(order, batch).awaitTransferDecision()) {
-            end(CancelReason.PAYMENT_TIMEOUT, reason);
+            consequences().endUnpaid(CancelReason.PAYMENT_TIMEOUT, reason);
         } else {
             order.failPayment();
             batch.payments.put(payment.failed(reason, batch.now));
@@ -397,52 +386,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     void requestCapture() {
         var payment = batch.payments.find(order);
         if (payment != null && payment.status() == PaymentStatus.AUTHORIZED) {
-            requestStep(payment.capturing(batch.now));
-        }
-    }
-
-    private void applyCapture(Payment payment) {
-        // An automatic capture got its VAT rate with the authorisation.
-        if (payment.capturedAt() == null) {
-            new VatRules(order, batch).applyCurrentRate();
-        }
-        batch.payments.put(payment.captured(batch.now));
-        order.markPaid(payment.test());
-        batch.paid.add(order);
-        batch.publish(OrderEvents.paid(order, batch.settings));
-        // Orders that ship together (a box) share one delivery charge.
-        new BillingRules(order, batch).repriceBox();
-        // Staff may have voided an offline payment entry while the saga was committing the stock.
-        if (payment.isOffline() && new CorrectionRules(order, batch).reconcileBalance()) {
-            new OfflinePaymentRules(order, batch).publishInstructions();
-        }
-    }
-
-    /// @param error the provider's error message
-    private void end(CancelReason reason, String error) {
-        order.end(new Order.Cancellation(reason, null), batch.resendAt());
-        voidOrRefund(error);
-        batch.publish(OrderEvents.ended(order, null));
-    }
-
-    /// Starts to void or refund an ended order's payment. Even a failed payment is voided: that
-    /// closes the intent, so the provider rejects a late authorisation.
-    void voidOrRefund(@Nullable String error) {
-        // An order that never had a payment deadline has no payment, so the query is skipped.
-        var payment = order.deadline().paymentDueAt() == null ? null : batch.payments.find(order);
-        if (payment == null) {
-            if (order.deadline().isCustomerAtProvider()) {
-                // The provider's pop-up may have charged the customer, and its webhook may be lost.
-                requestStep(
-                        Payment.unsolicited(
-                                order.id(), order.total(), batch.settings.mode(), batch.now));
-            }
-            return;
-        }
-        if (payment.wasRecordedByMistake()) {
-            batch.payments.put(payment.voided(batch.now));
-        } else {
-            requestStep(payment.returning(error, batch.now));
+            consequences().requestStep(payment.capturing(batch.now));
         }
     }
 
@@ -452,38 +396,32 @@ public record PaymentRules(Order order, OrderBatch batch) {
                 order.status() == OrderStatus.NOTPAYED
                         ? startAttempt(PaymentToken.NONE)
                         : Objects.requireNonNull(batch.payments.find(order));
-        applyCapture(payment.withReferenceIfAbsent(intent.reference()));
+        consequences().paid(payment.withReferenceIfAbsent(intent.reference()));
     }
 
     /// Starts to void or refund an ended order's payment that only the provider has recorded.
     void voidOrRefundUnrecorded(Intent intent) {
         var payment = batch.payments.find(order);
         if (payment == null) {
-            requestStep(
-                    Payment.unsolicited(
-                                    order.id(), intent.amount(), batch.settings.mode(), batch.now)
-                            .withReferenceIfAbsent(intent.reference()));
+            consequences()
+                    .requestStep(
+                            Payment.unsolicited(
+                                            order.id(),
+                                            intent.amount(),
+                                            batch.settings.mode(),
+                                            batch.now)
+                                    .withReferenceIfAbsent(intent.reference()));
         } else if (payment.isOffline()) {
             reverseDuplicatePayment(payment, intent);
         } else if (payment.capturedAt() == null) {
-            requestStep(
-                    payment.withReferenceIfAbsent(intent.reference()).returning(null, batch.now));
+            consequences()
+                    .requestStep(
+                            payment.withReferenceIfAbsent(intent.reference())
+                                    .returning(null, batch.now));
         }
     }
 
-    /// Requests the payment's next step, which `OrderChangeService.store` passes to the
-    /// `PaymentStepExecutor`. An offline payment involves no provider, so its result is applied
-    /// immediately.
-    private void requestStep(Payment leased) {
-        batch.payments.put(leased);
-        if (leased.isOffline()) {
-            applyResponse(
-                    leased,
-                    leased.status() == PaymentStatus.CAPTURING
-                            ? new Captured()
-                            : new RefundDue(leased.refundableAmount()));
-        } else {
-            batch.requestedPaymentSteps.put(order.id(), leased);
-        }
+    private ConsequenceRules consequences() {
+        return new ConsequenceRules(order, batch);
     }
 }

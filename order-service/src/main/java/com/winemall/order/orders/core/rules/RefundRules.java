@@ -19,32 +19,23 @@ import org.jspecify.annotations.Nullable;
 /// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record RefundRules(Order order, OrderBatch batch) {
 
-    /// Requests a refund. Idempotent by refund ID.
-    ///
-    /// @param amount the amount in minor units; 0 needs no refund
-    void request(UUID id, long amount) {
-        if (amount > 0 && find(id).isEmpty()) {
-            var refund =
-                    Refund.requested(
-                            id, order.id(), amount, batch.now, batch.now.plus(Refund.LEASE));
-            if (Objects.requireNonNull(batch.payments.find(order)).isOffline()) {
-                batch.refunds.put(refund.dueFromStaff(batch.now));
-                new CorrectionRules(order, batch).reconcileBalance();
-            } else {
-                batch.requestedRefunds.add(batch.refunds.put(refund));
-            }
-        }
-    }
-
     /// Offsets refunds against the outstanding balance, so that staff never refund money they have
     /// not received. Any excess becomes the order's surplus.
     void setOff() {
         for (var refund : List.copyOf(batch.refunds.of(order))) {
             if (refund.state() == RefundState.DUE && order.offline().moneyMissing() > 0) {
                 change(refund, refund.setOff(batch.now));
-                new OfflinePaymentRules(order, batch).credit(refund.amount());
+                credit(refund.amount());
             }
         }
+    }
+
+    /// Lowers what the customer owes by a refund that is not paid out.
+    private void credit(long amount) {
+        var ledger = Objects.requireNonNull(order.offlinePayment());
+        var credited = ledger.withUsed(ledger.used() - amount);
+        new DeadlineRules(order, batch)
+                .changeHold(() -> order.offline().setOfflinePayment(credited));
     }
 
     /// Applies the provider's response, with an optimistic concurrency check.
@@ -127,14 +118,6 @@ public record RefundRules(Order order, OrderBatch batch) {
             // A chargeback is booked with its dispute, and a set-off follows a correction.
             case REQUESTED, ACCEPTED, HELD, FAILED, DUE, SET_OFF, CHARGED_BACK -> {}
         }
-    }
-
-    /// Returns the sum of the refunds that the provider has confirmed, in minor units.
-    long confirmedAmount() {
-        return batch.refunds.of(order).stream()
-                .filter(it -> it.state() == RefundState.REFUNDED)
-                .mapToLong(Refund::amount)
-                .sum();
     }
 
     /// Returns whether the order's refunds return all of its money, including those that are still

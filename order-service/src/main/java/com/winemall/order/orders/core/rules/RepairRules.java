@@ -150,7 +150,7 @@ public record RepairRules(Order order, OrderBatch batch) {
         }
         order.revision().skipLostVersions();
         if (!order.status().isEnded()) {
-            new OrderCancellationRules(order, batch)
+            new ConsequenceRules(order, batch)
                     .end(new Order.Cancellation(CancelReason.OPERATOR, NOTE, message));
         }
         if (intent != null && intent.providerBalance() > 0) {

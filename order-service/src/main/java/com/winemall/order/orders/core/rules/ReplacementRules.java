@@ -39,7 +39,7 @@ public record ReplacementRules(Order order, OrderBatch batch) {
                     order, "The shop does not have the money of this order, or may lose it");
         }
         var claimed =
-                Stream.concat(unsent(), new WithdrawalRules(order, batch).requestedUnits().stream())
+                Stream.concat(unsent(), new OpenWithdrawals(order, batch).requestedUnits().stream())
                         .toList();
         var split = LineSplit.of(order.lines(), lines).filter(it -> it.keeps(claimed)).orElse(null);
         if (split == null) {
@@ -78,20 +78,6 @@ public record ReplacementRules(Order order, OrderBatch batch) {
                 .or(() -> shop.store(null))
                 .map(store -> Fulfilment.pickup(store.id()))
                 .orElse(null);
-    }
-
-    /// Returns whether this is a replacement that must not ship, because the original bottles were
-    /// refunded or the payment is disputed or charged back.
-    boolean isNoLongerPaidFor() {
-        var id = order.placement().replaces();
-        if (id == null) {
-            return false;
-        }
-        var first = batch.otherOrders.of(Set.of(id)).iterator().next();
-        return !first.status().isDispatched()
-                || first.hold() != null
-                || first.isRefunded()
-                || LineSplit.of(first.lines(), unitsOf(order).toList()).isEmpty();
     }
 
     /// Returns the units of this order's replacements that have neither left the shop nor ended.

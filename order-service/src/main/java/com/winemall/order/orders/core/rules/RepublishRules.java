@@ -225,7 +225,7 @@ public record RepublishRules(Order order, OrderBatch batch) {
                                     .stream()
                                     .map(it -> new OrderLine(it.getKey(), it.getValue()))
                                     .toList();
-                    var open = rules.requested();
+                    var open = new OpenWithdrawals(order, batch).requested();
                     var earlier =
                             open.stream().filter(it -> it.requestedAt().isBefore(at)).toList();
                     events.add(

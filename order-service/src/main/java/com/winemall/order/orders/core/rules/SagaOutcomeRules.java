@@ -1,6 +1,5 @@
 package com.winemall.order.orders.core.rules;
 
-import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
@@ -117,13 +116,10 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
             // the last event.
             order.setDueAt(null);
         } else {
-            new BillingRules(order, batch)
-                    .orderEnds(canceled.reason() == CancelReason.CUSTOMER_REQUEST);
-            order.endAfterCompensation(
-                    new Order.Cancellation(canceled.reason(), canceled.note(), canceled.message()));
-            new PaymentRules(order, batch).voidOrRefund(null);
-            new BoxRules(order, batch).orderEnded();
-            new WithdrawalRules(order, batch).orderEnded();
+            new ConsequenceRules(order, batch)
+                    .endAfterCompensation(
+                            new Order.Cancellation(
+                                    canceled.reason(), canceled.note(), canceled.message()));
         }
         batch.compensated.add(order);
         if (order.billing().hasWrittenOff()) {

@@ -119,7 +119,7 @@ public record ShippingRules(Order order, OrderBatch batch) {
         }
 
         order.dispatch().withdrawShipment();
-        new WithdrawalRules(order, batch).shipmentWithdrawn();
+        new OpenWithdrawals(order, batch).shipmentWithdrawn();
         return done(new ShipmentUndone(order.id(), order.version(), order.customerId(), batch.now));
     }
 

@@ -4,6 +4,8 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
+import java.util.Collections;
+import java.util.List;
 
 /// Decides what happens when an order's timer fires.
 record TimeoutRules(Order order, OrderBatch batch) {
@@ -35,7 +37,7 @@ record TimeoutRules(Order order, OrderBatch batch) {
                         || deadlines().awaitTransferDecision()) {
                     // The order ends then, unless product-service has extended its hold.
                     order.setDueAt(batch.resendAt());
-                } else if (!new GraceRules(order, batch).defersExpiry()) {
+                } else if (!defersExpiry()) {
                     end(
                             deadlines().lacksExtensionAfterStop()
                                     ? CancelReason.OVERDUE
@@ -58,6 +60,30 @@ record TimeoutRules(Order order, OrderBatch batch) {
         }
     }
 
+    /// Gives a payment in progress the grace period, and then a final lookup at the provider.
+    ///
+    /// @return false if the order must expire now
+    private boolean defersExpiry() {
+        if (grace().isPayable()) {
+            grace().startIfOverdue();
+            // The polling job resends the command until product-service replies.
+            order.setDueAt(
+                    Collections.min(List.of(batch.resendAt(), order.grace().payableUntil())));
+            return true;
+        }
+        return order.deadline().isCustomerAtProvider() && lookUp();
+    }
+
+    /// @return false if another payment in the order's box has blocked the lookup for too long
+    private boolean lookUp() {
+        if (new BoxRules(order, batch).awaitsOtherPayment()) {
+            order.setDueAt(batch.resendAt());
+            return grace().isStockHeld();
+        }
+        new PaymentRules(order, batch).startWithoutCard();
+        return true;
+    }
+
     private void resendPlacement() {
         resend(OrderEvents.placed(order, batch.settings));
         var cancellation = order.progress().cancellation();
@@ -74,10 +100,14 @@ record TimeoutRules(Order order, OrderBatch batch) {
     }
 
     private void end(CancelReason reason) {
-        new OrderCancellationRules(order, batch).end(new Order.Cancellation(reason, null));
+        new ConsequenceRules(order, batch).end(new Order.Cancellation(reason, null));
     }
 
     private DeadlineRules deadlines() {
         return new DeadlineRules(order, batch);
+    }
+
+    private GraceRules grace() {
+        return new GraceRules(order, batch);
     }
 }

@@ -16,7 +16,6 @@ import com.winemall.order.orders.core.refunds.Withdrawal.Receipt;
 import com.winemall.order.orders.core.refunds.Withdrawal.Status;
 import com.winemall.order.orders.core.refunds.WithdrawalPeriod;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -66,7 +65,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
         }
         if (units.isEmpty()
                 || LineSplit.of(order.lines(), units)
-                        .filter(it -> it.keeps(requestedUnits()))
+                        .filter(it -> it.keeps(open().requestedUnits()))
                         .isEmpty()) {
             return new Outcome.NotPossible("The order does not have that many bottles");
         }
@@ -74,7 +73,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
         var reason = order.status().isInShop() ? WithdrawalReason.CHANGED_MIND : stated;
         order.revision().touch();
         new HoldRules(order, batch).setHeldForWithdrawal(order.status().isInShop());
-        batch.publish(confirmation(units, reason, batch.now, requested()));
+        batch.publish(confirmation(units, reason, batch.now, open().requested()));
         var recorded =
                 units.stream()
                         .map(it ->
@@ -119,7 +118,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
     /// Records received bottles and refunds them, unless they were refunded in advance. The rest of
     /// the return stays open. Idempotent.
     public Outcome receive(UUID id, Receipt receipt) {
-        var withdrawal = get(id);
+        var withdrawal = open().get(id);
         int quantity = Objects.requireNonNullElse(receipt.quantity(), withdrawal.quantity());
         var reason = Objects.requireNonNullElse(receipt.reason(), withdrawal.reason());
         if (!withdrawal.awaitsBottles()) {
@@ -151,7 +150,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
         return rejection.isPresent()
                 ? new Outcome.NotPossible(rejection.get())
                 : done(
-                        splitOff(withdrawal, quantity)
+                        open().splitOff(withdrawal, quantity)
                                 .corrected(reason)
                                 .refunded(false, receipt.deduction(), batch.now));
     }
@@ -203,7 +202,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
 
     /// Returns the open requests without these units of one of them.
     private List<Withdrawal> requestedBesides(UUID id, int units) {
-        return requested().stream()
+        return open().requested().stream()
                 .map(it -> it.id().equals(id) ? it.part(id, it.quantity() - units) : it)
                 .filter(it -> it.quantity() > 0)
                 .toList();
@@ -211,14 +210,14 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
 
     /// Ends a request without a refund, because its customer keeps the bottles.
     public Outcome end(UUID id) {
-        return endAndNotify(get(id), false, null);
+        return endAndNotify(open().get(id), false, null);
     }
 
     /// Ends a request without a refund, because staff do not accept the return.
     ///
     /// @param message the reason, for the customer
     public Outcome reject(UUID id, @Nullable String message) {
-        return endAndNotify(get(id), true, message);
+        return endAndNotify(open().get(id), true, message);
     }
 
     private Outcome endAndNotify(
@@ -252,104 +251,21 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
         return order.bill().lineOf(units.productId()).withUnits(units.quantity()).priced();
     }
 
-    /// Returns the unrefunded units in open return requests.
-    List<OrderLine> requestedUnits() {
-        return requested().stream().map(Withdrawal::units).toList();
-    }
-
-    /// Returns the parts of the open requests that a refund of these units settles. The oldest
-    /// requests are settled first.
-    ///
-    /// @param units one line for each wine
-    List<Withdrawal> requestedAmong(List<OrderLine> units) {
-        List<Withdrawal> parts = new ArrayList<>();
-        for (var line : units) {
-            int remaining = line.quantity();
-            for (var withdrawal : requested()) {
-                if (remaining > 0 && withdrawal.productId().equals(line.productId())) {
-                    parts.add(
-                            withdrawal.part(
-                                    withdrawal.id(), Math.min(remaining, withdrawal.quantity())));
-                    remaining -= parts.getLast().quantity();
-                }
-            }
-        }
-        return parts;
-    }
-
     private int requestedQuantityOf(ProductId product) {
-        return requestedUnits().stream()
+        return open().requestedUnits().stream()
                 .filter(it -> it.productId().equals(product))
                 .mapToInt(OrderLine::quantity)
                 .sum();
     }
 
-    /// Records that requested units were refunded in another way than by their receipt.
-    ///
-    /// @param parts the result of [#requestedAmong]
-    /// @param found the reason that staff have found; null keeps the customer's
-    /// @param inAdvance whether staff still expect the bottles
-    void refunded(List<Withdrawal> parts, @Nullable WithdrawalReason found, boolean inAdvance) {
-        for (var part : parts) {
-            batch.withdrawals.put(
-                    splitOff(get(part.id()), part.quantity())
-                            .corrected(found)
-                            .refunded(inAdvance, 0, batch.now));
-        }
-        releaseHoldIfSettled();
-    }
-
-    /// Holds an order that is back in the shop, if a request is open.
-    void shipmentWithdrawn() {
-        new HoldRules(order, batch).setHeldForWithdrawal(!requested().isEmpty());
-    }
-
-    private void releaseHoldIfSettled() {
-        if (order.holds().heldForWithdrawal() && requested().isEmpty()) {
-            new HoldRules(order, batch).setHeldForWithdrawal(false);
-        }
-    }
-
-    /// Settles the withdrawals of an order that has ended. Its bottles never left, so none can come
-    /// back.
-    void orderEnded() {
-        all().stream()
-                .filter(Withdrawal::awaitsBottles)
-                .forEach(it -> batch.withdrawals.put(it.refunded(false, 0, batch.now)));
-        releaseHoldIfSettled();
-    }
-
-    /// Returns a part of a withdrawal under its id, and stores the other units under a new one.
-    private Withdrawal splitOff(Withdrawal withdrawal, int units) {
-        if (units < withdrawal.quantity()) {
-            batch.withdrawals.put(withdrawal.part(batch.ids.get(), withdrawal.quantity() - units));
-        }
-        return withdrawal.part(withdrawal.id(), units);
-    }
-
-    List<Withdrawal> requested() {
-        return all().stream().filter(it -> it.status() == Status.REQUESTED).toList();
-    }
-
-    /// An order without a payment has no withdrawals, so the query is skipped.
-    private List<Withdrawal> all() {
-        return order.status().isPaid() || batch.payments.find(order) != null
-                ? batch.withdrawals.of(order)
-                : List.of();
-    }
-
-    private Withdrawal get(UUID id) {
-        return batch.withdrawals.of(order).stream()
-                .filter(it -> it.id().equals(id))
-                .findAny()
-                .orElseThrow(
-                        () -> new IllegalStateException(order.id() + " has no withdrawal " + id));
-    }
-
     private Outcome done(Withdrawal changed) {
         batch.withdrawals.put(changed);
-        releaseHoldIfSettled();
+        open().releaseHoldIfSettled();
         return new Outcome.Done(changed);
+    }
+
+    private OpenWithdrawals open() {
+        return new OpenWithdrawals(order, batch);
     }
 
     private static Outcome alreadySettled(Withdrawal withdrawal) {

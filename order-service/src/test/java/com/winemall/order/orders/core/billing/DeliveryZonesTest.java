@@ -69,7 +69,7 @@ class DeliveryZonesTest {
     void a_change_of_the_delivery_method_to_a_cheaper_zone_refunds_the_difference() {
         var it = unpaid(JEJU, 6_000).paid();
 
-        it.change(locked -> locked.fulfilment().switchTo(SEOUL));
+        it.change(locked -> locked.box().switchTo(SEOUL));
 
         assertThat(it.payment.refunded()).isEqualTo(3_000);
     }

@@ -76,8 +76,7 @@ class BoxRulesTest {
         add(second, first);
         var pickup = Fulfilment.pickup(StoredOrder.STORE.id());
 
-        var outcome =
-                does(first, it -> new FulfilmentRules(it.order(), it.batch()).switchTo(pickup));
+        var outcome = does(first, it -> it.switchTo(pickup));
 
         assertThat(outcome).isEqualTo(new Outcome.BoxIsShared());
     }

@@ -254,7 +254,7 @@ class FulfilmentRulesTest {
     }
 
     private static Outcome switchTo(StoredOrder order, Fulfilment requested) {
-        return order.change(locked -> locked.fulfilment().switchTo(requested));
+        return order.change(locked -> locked.box().switchTo(requested));
     }
 
     @Test

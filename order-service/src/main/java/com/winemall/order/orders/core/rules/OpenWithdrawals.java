@@ -1,0 +1,103 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.WithdrawalReason;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.refunds.Withdrawal;
+import com.winemall.order.orders.core.refunds.Withdrawal.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// An order's open return requests, and the hold that they cause. Refunds, shipping and the end of
+/// the order settle them here. [WithdrawalRules] has what customers and staff request.
+record OpenWithdrawals(Order order, OrderBatch batch) {
+
+    List<Withdrawal> requested() {
+        return all().stream().filter(it -> it.status() == Status.REQUESTED).toList();
+    }
+
+    /// Returns the unrefunded units in open return requests.
+    List<OrderLine> requestedUnits() {
+        return requested().stream().map(Withdrawal::units).toList();
+    }
+
+    /// Returns the parts of the open requests that a refund of these units settles. The oldest
+    /// requests are settled first.
+    ///
+    /// @param units one line for each wine
+    List<Withdrawal> requestedAmong(List<OrderLine> units) {
+        List<Withdrawal> parts = new ArrayList<>();
+        for (var line : units) {
+            int remaining = line.quantity();
+            for (var withdrawal : requested()) {
+                if (remaining > 0 && withdrawal.productId().equals(line.productId())) {
+                    parts.add(
+                            withdrawal.part(
+                                    withdrawal.id(), Math.min(remaining, withdrawal.quantity())));
+                    remaining -= parts.getLast().quantity();
+                }
+            }
+        }
+        return parts;
+    }
+
+    /// Records that requested units were refunded in another way than by their receipt.
+    ///
+    /// @param parts the result of [#requestedAmong]
+    /// @param found the reason that staff have found; null keeps the customer's
+    /// @param inAdvance whether staff still expect the bottles
+    void refunded(List<Withdrawal> parts, @Nullable WithdrawalReason found, boolean inAdvance) {
+        for (var part : parts) {
+            batch.withdrawals.put(
+                    splitOff(get(part.id()), part.quantity())
+                            .corrected(found)
+                            .refunded(inAdvance, 0, batch.now));
+        }
+        releaseHoldIfSettled();
+    }
+
+    /// Holds an order that is back in the shop, if a request is open.
+    void shipmentWithdrawn() {
+        new HoldRules(order, batch).setHeldForWithdrawal(!requested().isEmpty());
+    }
+
+    /// Settles the withdrawals of an order that has ended. Its bottles never left, so none can come
+    /// back.
+    void orderEnded() {
+        all().stream()
+                .filter(Withdrawal::awaitsBottles)
+                .forEach(it -> batch.withdrawals.put(it.refunded(false, 0, batch.now)));
+        releaseHoldIfSettled();
+    }
+
+    void releaseHoldIfSettled() {
+        if (order.holds().heldForWithdrawal() && requested().isEmpty()) {
+            new HoldRules(order, batch).setHeldForWithdrawal(false);
+        }
+    }
+
+    /// Returns a part of a withdrawal under its id, and stores the other units under a new one.
+    Withdrawal splitOff(Withdrawal withdrawal, int units) {
+        if (units < withdrawal.quantity()) {
+            batch.withdrawals.put(withdrawal.part(batch.ids.get(), withdrawal.quantity() - units));
+        }
+        return withdrawal.part(withdrawal.id(), units);
+    }
+
+    Withdrawal get(UUID id) {
+        return batch.withdrawals.of(order).stream()
+                .filter(it -> it.id().equals(id))
+                .findAny()
+                .orElseThrow(
+                        () -> new IllegalStateException(order.id() + " has no withdrawal " + id));
+    }
+
+    /// An order without a payment has no withdrawals, so the query is skipped.
+    private List<Withdrawal> all() {
+        return order.status().isPaid() || batch.payments.find(order) != null
+                ? batch.withdrawals.of(order)
+                : List.of();
+    }
+}
