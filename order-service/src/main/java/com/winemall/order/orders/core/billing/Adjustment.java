@@ -5,6 +5,7 @@ import com.winemall.contracts.Repricing;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.pricing.Bill;
 import com.winemall.order.orders.core.pricing.LineItem;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param message the message for the customer
 /// @param stockSettledAt when product-service confirmed the stock change
 /// @param dueAt when `AdjustmentRules.handleDue` is called next
+@RecordBuilder
 public record Adjustment(
         AdjustmentId id,
         OrderId orderId,
@@ -40,7 +42,8 @@ public record Adjustment(
         @Nullable String message,
         Instant requestedAt,
         @Nullable Instant stockSettledAt,
-        @Nullable Instant dueAt) {
+        @Nullable Instant dueAt)
+        implements AdjustmentBuilder.With {
 
     public Adjustment {
         removed = List.copyOf(removed);
@@ -118,21 +121,10 @@ public record Adjustment(
             @Nullable String newMessage,
             @Nullable Instant settledAt,
             @Nullable Instant due) {
-        return new Adjustment(
-                id,
-                orderId,
-                orderVersion,
-                removed,
-                before,
-                after,
-                amount,
-                retained,
-                repriced,
-                repricing,
-                newReason,
-                newMessage,
-                requestedAt,
-                settledAt,
-                due);
+        return with().reason(newReason)
+                .message(newMessage)
+                .stockSettledAt(settledAt)
+                .dueAt(due)
+                .build();
     }
 }

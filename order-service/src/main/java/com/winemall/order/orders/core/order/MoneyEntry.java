@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core.order;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.UUID;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 ///   is on hold until staff void the entry or release the hold
 /// @param withdrawnBy the name of the staff member who voided the entry
 /// @param withdrawnAt when the entry was voided
+@RecordBuilder
 public record MoneyEntry(
         UUID id,
         Kind kind,
@@ -29,7 +31,8 @@ public record MoneyEntry(
         @Nullable LocalDate bookedOn,
         @Nullable LocalDate reversedOn,
         @Nullable String withdrawnBy,
-        @Nullable Instant withdrawnAt) {
+        @Nullable Instant withdrawnAt)
+        implements MoneyEntryBuilder.With {
 
     /// The limit keeps the sum of an order's entries exact, also in a browser.
     public static final long AMOUNT_MAX = 1_000_000_000_000L;
@@ -54,13 +57,12 @@ public record MoneyEntry(
     }
 
     public MoneyEntry withdrawn(String name, Instant now) {
-        return new MoneyEntry(id, kind, means, amount, by, at, bookedOn, reversedOn, name, now);
+        return with().withdrawnBy(name).withdrawnAt(now).build();
     }
 
     /// @param day the reversal's booking date, or null if the money is still in the account
     public MoneyEntry reversed(@Nullable LocalDate day) {
-        return new MoneyEntry(
-                id, kind, means, amount, by, at, bookedOn, day, withdrawnBy, withdrawnAt);
+        return withReversedOn(day);
     }
 
     public enum Kind {

@@ -2,6 +2,7 @@ package com.winemall.order.orders.core.order;
 
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.core.fulfilment.Pickup;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param used how much of the money counts as the order's payment, in minor units
 /// @param underpaidUntil the end of the only extension for a transfer that is too small; null until
 ///   it is requested
+@RecordBuilder
 public record OfflinePayment(
         PaymentMethod method,
         int choices,
@@ -29,7 +31,8 @@ public record OfflinePayment(
         @Nullable Pickup pendingPickup,
         long used,
         List<MoneyEntry> entries,
-        @Nullable Instant underpaidUntil) {
+        @Nullable Instant underpaidUntil)
+        implements OfflinePaymentBuilder.With {
 
     /// Each change of method or store sends an email.
     public static final int CHOICES_MAX = 5;
@@ -72,32 +75,11 @@ public record OfflinePayment(
     }
 
     public OfflinePayment changedTo(PaymentMethod other) {
-        return new OfflinePayment(
-                other, choices + 1, keptUntil, pendingPickup, used, entries, underpaidUntil);
-    }
-
-    public OfflinePayment withPendingPickup(@Nullable Pickup next) {
-        return new OfflinePayment(method, choices, keptUntil, next, used, entries, underpaidUntil);
-    }
-
-    public OfflinePayment withUsed(long amount) {
-        return new OfflinePayment(
-                method, choices, keptUntil, pendingPickup, amount, entries, underpaidUntil);
-    }
-
-    public OfflinePayment withRequestedDeadline(Instant deadline) {
-        return new OfflinePayment(
-                method, choices, deadline, pendingPickup, used, entries, underpaidUntil);
-    }
-
-    public OfflinePayment withUnderpaidUntil(Instant deadline) {
-        return new OfflinePayment(
-                method, choices, keptUntil, pendingPickup, used, entries, deadline);
+        return with().method(other).choices(choices + 1).build();
     }
 
     public OfflinePayment withoutEntries() {
-        return new OfflinePayment(
-                method, choices, keptUntil, pendingPickup, used, List.of(), underpaidUntil);
+        return withEntries(List.of());
     }
 
     /// Adds the entry, or replaces the one with its id.
@@ -105,13 +87,6 @@ public record OfflinePayment(
         Map<UUID, MoneyEntry> all = new LinkedHashMap<>();
         entries.forEach(it -> all.put(it.id(), it));
         all.put(entry.id(), entry);
-        return new OfflinePayment(
-                method,
-                choices,
-                keptUntil,
-                pendingPickup,
-                used,
-                List.copyOf(all.values()),
-                underpaidUntil);
+        return withEntries(List.copyOf(all.values()));
     }
 }

@@ -89,7 +89,7 @@ public final class Order {
         var basis = billing().basis().forSuccessor(lines);
         return new Order(
                 pending.withConditions(conditions())
-                        .withOfflinePayment(ledger.withRequestedDeadline(next.at()))
+                        .withOfflinePayment(ledger.withKeptUntil(next.at()))
                         .withBilling(pending.billing().withBasis(basis)));
     }
 

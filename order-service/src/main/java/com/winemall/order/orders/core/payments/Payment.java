@@ -6,6 +6,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentToken;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param failures the number of failed provider requests since the last status change
 /// @param reference the provider's own id of the payment
 /// @param test whether the payment was made while the shop was in trial mode
+@RecordBuilder
 public record Payment(
         OrderId orderId,
         long amount,
@@ -40,7 +42,8 @@ public record Payment(
         long refunded,
         @Nullable String reference,
         boolean test,
-        PaymentMethod method) {
+        PaymentMethod method)
+        implements PaymentBuilder.With {
 
     /// One instance's lease on a step. It outlasts the five provider requests that an authorisation
     /// may need.
@@ -199,42 +202,12 @@ public record Payment(
 
     /// Adds the provider's id of the payment, if it is missing.
     public Payment withReferenceIfAbsent(@Nullable String providerReference) {
-        return new Payment(
-                orderId,
-                amount,
-                status,
-                attempt,
-                token,
-                authorizeUntil,
-                capturedAt,
-                dueAt,
-                failures,
-                lastError,
-                updatedAt,
-                refunded,
-                reference == null ? providerReference : reference,
-                test,
-                method);
+        return withReference(reference == null ? providerReference : reference);
     }
 
     /// Records a partial refund, which leaves the order active.
     public Payment partlyRefunded(long part, Instant now) {
-        return new Payment(
-                orderId,
-                amount,
-                status,
-                attempt,
-                token,
-                authorizeUntil,
-                capturedAt,
-                dueAt,
-                failures,
-                lastError,
-                now,
-                refunded + part,
-                reference,
-                test,
-                method);
+        return with().updatedAt(now).refunded(refunded + part).build();
     }
 
     public Payment voided(Instant now) {
@@ -286,22 +259,12 @@ public record Payment(
             int failedCalls,
             @Nullable String reason,
             Instant now) {
-        return new Payment(
-                orderId,
-                amount,
-                status,
-                nextAttempt,
-                token,
-                authorizeUntil,
-                capturedAt,
-                due,
-                failedCalls,
-                reason,
-                now,
-                refunded,
-                reference,
-                test,
-                method);
+        return with().attempt(nextAttempt)
+                .dueAt(due)
+                .failures(failedCalls)
+                .lastError(reason)
+                .updatedAt(now)
+                .build();
     }
 
     private Payment withStatus(
@@ -311,21 +274,14 @@ public record Payment(
             @Nullable String reason,
             @Nullable String providerReference,
             Instant now) {
-        return new Payment(
-                orderId,
-                amount,
-                to,
-                attempt,
-                null,
-                authorizeUntil,
-                captured,
-                isOffline() ? dueAt : due,
-                0,
-                reason,
-                now,
-                refunded,
-                providerReference,
-                test,
-                method);
+        return with().status(to)
+                .token(null)
+                .capturedAt(captured)
+                .dueAt(isOffline() ? dueAt : due)
+                .failures(0)
+                .lastError(reason)
+                .updatedAt(now)
+                .reference(providerReference)
+                .build();
     }
 }

@@ -6,6 +6,7 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 ///   priced; null if there were none
 /// @param dissolvesCases true if the bottles of an incomplete mixed case are singles, as in a new
 ///   basket; null if they get no automatic discount. It is stored so that a bill never changes
+@RecordBuilder
 public record BillingBasis(
         long promoCodeMinimum,
         boolean promoCodeLapsed,
@@ -38,7 +40,8 @@ public record BillingBasis(
         long deliveryGoodwill,
         long deducted,
         @Nullable PriceTerms priceTerms,
-        @Nullable Boolean dissolvesCases) {
+        @Nullable Boolean dissolvesCases)
+        implements BillingBasisBuilder.With {
 
     public static final BillingBasis NONE = of(0, false);
 
@@ -91,18 +94,12 @@ public record BillingBasis(
     }
 
     /// Keeps only terms that can save anything.
+    @Override
     public BillingBasis withPriceTerms(@Nullable PriceTerms terms) {
         boolean canSave = terms != null && (terms.offersSavings() || terms.promoCode() != null);
-        return new BillingBasis(
-                promoCodeMinimum,
-                promoCodeLapsed,
-                sent,
-                lines,
-                goodwill,
-                deliveryGoodwill,
-                deducted,
-                canSave ? terms : null,
-                (terms != null && !terms.cases().isEmpty()) ? Boolean.TRUE : null);
+        return with().priceTerms(canSave ? terms : null)
+                .dissolvesCases((terms != null && !terms.cases().isEmpty()) ? Boolean.TRUE : null)
+                .build();
     }
 
     /// Returns the basis of a new order for the remaining units of this one, under the same terms.
@@ -244,56 +241,15 @@ public record BillingBasis(
         return kept.quantity() + lineOf(kept.productId()).removedByShop;
     }
 
-    public BillingBasis withSent(boolean isSent) {
-        return new BillingBasis(
-                promoCodeMinimum,
-                promoCodeLapsed,
-                isSent,
-                lines,
-                goodwill,
-                deliveryGoodwill,
-                deducted,
-                priceTerms,
-                dissolvesCases);
-    }
-
-    public BillingBasis withPromoCodeLapsed(boolean hasLapsed) {
-        return new BillingBasis(
-                promoCodeMinimum,
-                hasLapsed,
-                sent,
-                lines,
-                goodwill,
-                deliveryGoodwill,
-                deducted,
-                priceTerms,
-                dissolvesCases);
-    }
-
     private BillingBasis plus(long forOrder, long forDelivery, long deduction) {
-        return new BillingBasis(
-                promoCodeMinimum,
-                promoCodeLapsed,
-                sent,
-                lines,
-                goodwill + forOrder,
-                deliveryGoodwill + forDelivery,
-                deducted + deduction,
-                priceTerms,
-                dissolvesCases);
+        return with().goodwill(goodwill + forOrder)
+                .deliveryGoodwill(deliveryGoodwill + forDelivery)
+                .deducted(deducted + deduction)
+                .build();
     }
 
     private BillingBasis with(List<Line> next) {
-        return new BillingBasis(
-                promoCodeMinimum,
-                promoCodeLapsed,
-                sent,
-                next,
-                goodwill,
-                deliveryGoodwill,
-                deducted,
-                priceTerms,
-                dissolvesCases);
+        return withLines(next);
     }
 
     public boolean keepsNothing() {

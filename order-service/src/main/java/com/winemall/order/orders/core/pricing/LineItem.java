@@ -7,6 +7,7 @@ import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Units;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param itemId the item of an offer from whose allotment it draws; absent for the order's
 ///   `saleId`
 /// @param saving the part of the discount that comes from automatic discounts and mixed cases
+@RecordBuilder
 public record LineItem(
         ProductId productId,
         @Nullable LocalizedText title,
@@ -36,7 +38,8 @@ public record LineItem(
         @Nullable Integer packSize,
         long goodwill,
         @Nullable SaleId itemId,
-        long saving) {
+        long saving)
+        implements LineItemBuilder.With {
 
     /// A line without name and price.
     public static LineItem ordered(
@@ -57,18 +60,7 @@ public record LineItem(
 
     /// Returns this line as one that draws from an item of an offer.
     public LineItem from(SaleId item) {
-        return new LineItem(
-                productId,
-                title,
-                unitPrice,
-                quantity,
-                expectedPrice,
-                discount,
-                writtenOff,
-                packSize,
-                goodwill,
-                item,
-                saving);
+        return withItemId(item);
     }
 
     public Units units() {
@@ -140,17 +132,11 @@ public record LineItem(
     }
 
     private LineItem with(int units, long share, int lost, long granted, long saved) {
-        return new LineItem(
-                productId,
-                title,
-                unitPrice,
-                units,
-                expectedPrice,
-                share,
-                lost,
-                packSize,
-                granted,
-                itemId,
-                saved);
+        return with().quantity(units)
+                .discount(share)
+                .writtenOff(lost)
+                .goodwill(granted)
+                .saving(saved)
+                .build();
     }
 }

@@ -16,6 +16,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -43,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 /// @param requestedAt when the refund was requested
 /// @param since when the current state or attempt began
 /// @param dueAt when the next automatic processing step is due
+@RecordBuilder
 public record Refund(
         UUID id,
         OrderId orderId,
@@ -54,7 +56,8 @@ public record Refund(
         @Nullable String settledBy,
         Instant requestedAt,
         Instant since,
-        @Nullable Instant dueAt) {
+        @Nullable Instant dueAt)
+        implements RefundBuilder.With {
 
     /// One instance's lease on a step. It outlasts the three provider requests that a step may
     /// need.
@@ -223,18 +226,12 @@ public record Refund(
     }
 
     public Refund settled(String note, String by, Instant now) {
-        return new Refund(
-                id,
-                orderId,
-                amount,
-                RefundState.SETTLED,
-                attempt,
-                error,
-                note,
-                by,
-                requestedAt,
-                now,
-                null);
+        return with().state(RefundState.SETTLED)
+                .settlement(note)
+                .settledBy(by)
+                .since(now)
+                .dueAt(null)
+                .build();
     }
 
     /// Returns a settled refund whose settlement is empty.
@@ -259,17 +256,12 @@ public record Refund(
 
     private Refund withState(
             RefundState to, @Nullable String reason, Instant now, @Nullable Instant due) {
-        return new Refund(
-                id,
-                orderId,
-                amount,
-                to,
-                attempt,
-                reason,
-                null,
-                null,
-                requestedAt,
-                to == state ? since : now,
-                due);
+        return with().state(to)
+                .error(reason)
+                .settlement(null)
+                .settledBy(null)
+                .since(to == state ? since : now)
+                .dueAt(due)
+                .build();
     }
 }

@@ -5,6 +5,7 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.WithdrawalReason;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.UUID;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param deduction the amount withheld from the refund, in minor units of the shop's currency
 /// @param reason the return reason, as given by the customer or corrected by staff
 /// @param late whether it was requested after the withdrawal period, so that staff may decline it
+@RecordBuilder
 public record Withdrawal(
         UUID id,
         OrderId orderId,
@@ -37,7 +39,8 @@ public record Withdrawal(
         boolean refundedInAdvance,
         long deduction,
         WithdrawalReason reason,
-        boolean late) {
+        boolean late)
+        implements WithdrawalBuilder.With {
 
     public static Withdrawal requested(
             UUID id,
@@ -72,71 +75,31 @@ public record Withdrawal(
     }
 
     public Withdrawal part(UUID partId, int units) {
-        return new Withdrawal(
-                partId,
-                orderId,
-                productId,
-                name,
-                units,
-                status,
-                requestedAt,
-                settledAt,
-                refundedInAdvance,
-                deduction,
-                reason,
-                late);
+        return with().id(partId).quantity(units).build();
     }
 
     /// @param found the reason determined by staff; null keeps the current one
     public Withdrawal corrected(@Nullable WithdrawalReason found) {
-        return new Withdrawal(
-                id,
-                orderId,
-                productId,
-                name,
-                quantity,
-                status,
-                requestedAt,
-                settledAt,
-                refundedInAdvance,
-                deduction,
-                Objects.requireNonNullElse(found, reason),
-                late);
+        return withReason(Objects.requireNonNullElse(found, reason));
     }
 
     public Withdrawal refunded(boolean inAdvance, long deducted, Instant now) {
-        return new Withdrawal(
-                id,
-                orderId,
-                productId,
-                name,
-                quantity,
-                Status.REFUNDED,
-                requestedAt,
-                Objects.requireNonNullElse(settledAt, now),
-                inAdvance,
-                deducted,
-                reason,
-                late);
+        return with().status(Status.REFUNDED)
+                .settledAt(Objects.requireNonNullElse(settledAt, now))
+                .refundedInAdvance(inAdvance)
+                .deduction(deducted)
+                .build();
     }
 
     /// Returns this withdrawal once staff no longer wait for its bottles. A refund stays.
     public Withdrawal ended(Instant now) {
         return refundedInAdvance
                 ? refunded(false, 0, now)
-                : new Withdrawal(
-                        id,
-                        orderId,
-                        productId,
-                        name,
-                        quantity,
-                        Status.ENDED,
-                        requestedAt,
-                        now,
-                        false,
-                        0,
-                        reason,
-                        late);
+                : with().status(Status.ENDED)
+                        .settledAt(now)
+                        .refundedInAdvance(false)
+                        .deduction(0)
+                        .build();
     }
 
     public enum Status {

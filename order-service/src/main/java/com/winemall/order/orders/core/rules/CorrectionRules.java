@@ -93,7 +93,7 @@ record CorrectionRules(Order order, OrderBatch batch) {
                 .setOfflinePayment(
                         ledger.withUsed(0)
                                 .withPendingPickup(pendingPickup)
-                                .withRequestedDeadline(
+                                .withKeptUntil(
                                         Objects.requireNonNull(order.deadline().paymentDueAt())));
         boolean hasMoved = order.handover().addressChangedAt() != null;
         order.offline().reopen();
