@@ -2,9 +2,9 @@ package com.winemall.order.banktransfers;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.banktransfers.BankTransfer.State;
-import com.winemall.order.orders.OrderListRepository;
-import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.persistence.OrderListRepository;
+import com.winemall.order.orders.persistence.OrderRepository;
 import com.winemall.starter.involvement.StaffInvolvement;
 import java.time.Clock;
 import java.time.Instant;

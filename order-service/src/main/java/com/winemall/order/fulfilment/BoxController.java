@@ -2,12 +2,12 @@ package com.winemall.order.fulfilment;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChangeService;
-import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.BoxRules;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OrderBatch;
+import com.winemall.order.orders.persistence.OrderRepository;
 import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.order.orders.web.OrderView;

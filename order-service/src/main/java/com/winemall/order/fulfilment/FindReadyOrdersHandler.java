@@ -1,8 +1,8 @@
 package com.winemall.order.fulfilment;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.orders.OrderListRepository;
 import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.persistence.OrderListRepository;
 import io.github.resilience4j.ratelimiter.RateLimiter;
 import io.github.resilience4j.ratelimiter.RateLimiterConfig;
 import java.time.Duration;

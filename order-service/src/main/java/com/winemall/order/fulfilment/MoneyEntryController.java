@@ -2,12 +2,12 @@ package com.winemall.order.fulfilment;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.order.orders.OrderListRepository;
 import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.MoneyEntry.Kind;
 import com.winemall.order.orders.core.order.MoneyEntry.Means;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.rules.OfflinePaymentRules;
+import com.winemall.order.orders.persistence.OrderListRepository;
 import com.winemall.order.orders.web.MoneyEntryForm;
 import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderView;

@@ -4,11 +4,11 @@ import static com.winemall.order.fulfilment.FulfilmentResponseMapper.orderOrThro
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChangeService;
-import com.winemall.order.orders.OrderListRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OrderSettings;
+import com.winemall.order.orders.persistence.OrderListRepository;
 import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;

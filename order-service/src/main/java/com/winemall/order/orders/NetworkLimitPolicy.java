@@ -5,6 +5,8 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PromoCode;
 import com.winemall.order.orders.PlaceOrder.Outcome;
 import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.persistence.PackSizeRepository;
+import com.winemall.order.orders.persistence.UnpaidOrderRepository;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.CustomerLimits;
 import java.time.Clock;

@@ -1,5 +1,6 @@
 package com.winemall.order.orders;
 
+import com.winemall.order.orders.persistence.OrderRepository;
 import com.winemall.starter.jobs.PollingJob;
 import java.time.Duration;
 import java.time.Instant;

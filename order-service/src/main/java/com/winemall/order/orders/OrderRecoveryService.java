@@ -9,6 +9,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
+import com.winemall.order.orders.persistence.OrderRepository;
 import java.time.Clock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -4,6 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.persistence.OrderRepository;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -20,10 +21,12 @@ import org.springframework.stereotype.Component;
 public class OrderWatcherRegistry implements OrderChangeListener {
 
     private final OrderRepository orders;
+    private final ResponseTimeoutPolicy timeouts;
     private final Map<OrderId, Set<Watch>> watchesByOrder = new ConcurrentHashMap<>();
 
-    OrderWatcherRegistry(OrderRepository orders) {
+    OrderWatcherRegistry(OrderRepository orders, ResponseTimeoutPolicy timeouts) {
         this.orders = orders;
+        this.timeouts = timeouts;
     }
 
     /// Watches for the saga's decision. Call it before the order is placed, so that the decision
@@ -48,6 +51,12 @@ public class OrderWatcherRegistry implements OrderChangeListener {
             recheck(current.id());
             watch.await(atMost, current);
         }
+    }
+
+    /// Waits as long as for a payment, and returns the order as it is stored then.
+    public Order awaitAndReload(Order current, Predicate<Order> awaited) {
+        await(current, awaited, timeouts.payment());
+        return orders.find(current.id()).orElseThrow();
     }
 
     private Watch watch(OrderId id, Predicate<Order> awaited) {

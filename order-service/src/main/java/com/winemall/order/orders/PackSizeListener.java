@@ -4,6 +4,7 @@ import com.winemall.contracts.Message;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
 import com.winemall.contracts.topic.Topics;
+import com.winemall.order.orders.persistence.PackSizeRepository;
 import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import org.springframework.stereotype.Component;

@@ -1,8 +1,8 @@
 package com.winemall.order.payments;
 
-import com.winemall.order.orders.PaymentRepository;
-import com.winemall.order.orders.PaymentRepository.InFlightPayments;
 import com.winemall.order.orders.core.payments.PaymentStatus;
+import com.winemall.order.orders.persistence.PaymentRepository;
+import com.winemall.order.orders.persistence.PaymentRepository.InFlightPayments;
 import com.winemall.starter.jobs.GaugePoller;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,16 +1,16 @@
 package com.winemall.order.payments;
 
 import com.winemall.order.orders.DueConditions;
-import com.winemall.order.orders.PaymentRepository;
-import com.winemall.order.orders.PaymentStepExecutor;
+import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentSteps;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider;
+import com.winemall.order.orders.core.rules.OrderBatch;
+import com.winemall.order.orders.persistence.PaymentRepository;
 import com.winemall.starter.jobs.LeasedJob;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 /// Captures, voids and recovers payments through [PaymentSteps#next]: right after the commit that
 /// requested the step, and again after a crash or when the provider did not respond.
 @Component
-class PaymentJob extends LeasedJob<Payment> implements PaymentStepExecutor {
+class PaymentJob extends LeasedJob<Payment> implements OrderBatchListener {
 
     private static final int CALLS_MAX = 64;
 
@@ -43,8 +43,10 @@ class PaymentJob extends LeasedJob<Payment> implements PaymentStepExecutor {
     }
 
     @Override
-    public void executeAfterCommit(Collection<Payment> leased) {
-        callAfterCommit(leased);
+    public void stored(OrderBatch batch) {
+        if (!batch.requestedPaymentSteps().isEmpty()) {
+            callAfterCommit(batch.requestedPaymentSteps());
+        }
     }
 
     @Override

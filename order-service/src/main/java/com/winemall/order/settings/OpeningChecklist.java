@@ -1,12 +1,12 @@
 package com.winemall.order.settings;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.OrderRepository;
-import com.winemall.order.orders.PaymentRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider;
+import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.persistence.PaymentRepository;
 import com.winemall.order.settings.SettingsHistoryRepository.SettingsChange;
 import com.winemall.settings.Languages;
 import com.winemall.settings.PrescribedNotice;

@@ -15,6 +15,7 @@ import com.winemall.contracts.topic.Topics;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TestResponse;
+import com.winemall.order.orders.persistence.PackSizeRepository;
 import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;

@@ -2,10 +2,10 @@ package com.winemall.order.backoffice.exports;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.OrderListRepository;
-import com.winemall.order.orders.OrderListRepository.Search;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.pricing.LineItem;
+import com.winemall.order.orders.persistence.OrderListRepository;
+import com.winemall.order.orders.persistence.OrderListRepository.Search;
 import com.winemall.spreadsheets.CsvWriter;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,10 +2,10 @@ package com.winemall.order.backoffice.exports;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.backoffice.workbooks.WorkbookService;
-import com.winemall.order.orders.OrderListRepository;
-import com.winemall.order.orders.OrderListRepository.Search;
-import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.persistence.OrderListRepository;
+import com.winemall.order.orders.persistence.OrderListRepository.Search;
+import com.winemall.order.orders.persistence.OrderRepository;
 import com.winemall.order.orders.web.CellarHandoff;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.settings.CurrentSettings;

@@ -3,8 +3,8 @@ package com.winemall.order.orders.extension;
 import static com.winemall.order.orders.web.OrderProblem.rejected;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.rules.ExtensionRules.Outcome;
+import com.winemall.order.orders.persistence.OrderRepository;
 import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.LongHoldPolicy;
 import com.winemall.order.orders.web.OrderAccess;

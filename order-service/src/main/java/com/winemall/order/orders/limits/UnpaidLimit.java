@@ -1,7 +1,7 @@
 package com.winemall.order.orders.limits;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.orders.RaisedLimitRepository.RaisedLimit;
+import com.winemall.order.orders.limits.RaisedLimitRepository.RaisedLimit;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import java.time.Instant;

@@ -17,10 +17,9 @@ class OrderProjectionJob implements PollingJob {
 
     private final JdbcClient jdbc;
     private final ChangeNumberRepository changes;
-    private final JdbcBuyerRepository buyers;
+    private final BuyerRepository buyers;
 
-    OrderProjectionJob(
-            JdbcClient jdbc, ChangeNumberRepository changes, JdbcBuyerRepository buyers) {
+    OrderProjectionJob(JdbcClient jdbc, ChangeNumberRepository changes, BuyerRepository buyers) {
         this.jdbc = jdbc;
         this.changes = changes;
         this.buyers = buyers;

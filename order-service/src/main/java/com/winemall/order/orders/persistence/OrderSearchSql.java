@@ -2,7 +2,7 @@ package com.winemall.order.orders.persistence;
 
 import com.winemall.contracts.Alphanumerics;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.OrderListRepository.Search;
+import com.winemall.order.orders.persistence.OrderListRepository.Search;
 import com.winemall.spreadsheets.DateRange;
 import java.util.HashMap;
 import java.util.Map;

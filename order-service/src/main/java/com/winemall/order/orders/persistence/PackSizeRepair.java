@@ -13,7 +13,7 @@ class PackSizeRepair {
     /// The one missing item is `PACK_SIZE` and the number of bottles.
     @Bean
     Resync packSizeResync(
-            JdbcPackSizeRepository packSizeRepository, TransactionOperations transaction) {
+            PackSizeRepository packSizeRepository, TransactionOperations transaction) {
         return new Resync(
                 "pack-size",
                 gap -> {

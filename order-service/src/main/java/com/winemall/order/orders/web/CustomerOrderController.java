@@ -2,9 +2,9 @@ package com.winemall.order.orders.web;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.SeparationOfDuties;
 import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.persistence.OrderRepository;
 import com.winemall.order.shop.UserClient;
 import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;
@@ -43,18 +43,21 @@ class CustomerOrderController {
     private final UserClient users;
     private final SeparationOfDuties duties;
     private final AgeCheck age;
+    private final NewOrderFactory orderFactory;
 
     CustomerOrderController(
             NewOrderService newOrders,
             OrderRepository orders,
             UserClient users,
             SeparationOfDuties duties,
-            AgeCheck age) {
+            AgeCheck age,
+            NewOrderFactory orderFactory) {
         this.newOrders = newOrders;
         this.orders = orders;
         this.users = users;
         this.duties = duties;
         this.age = age;
+        this.orderFactory = orderFactory;
     }
 
     /// @param id the customer ID
@@ -122,7 +125,7 @@ class CustomerOrderController {
         var mailboxHash =
                 body.promoCode() == null ? null : users.confirmedEmailOf(customer).mailboxHash();
         var order =
-                newOrders.buildOrder(
+                orderFactory.buildOrder(
                         body,
                         customer,
                         mailboxHash,

@@ -1,29 +1,16 @@
 package com.winemall.order.orders.web;
 
-import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.order.orders.OrderChangeService;
-import com.winemall.order.orders.OrderLimitPolicy;
-import com.winemall.order.orders.OrderRepository;
-import com.winemall.order.orders.OrderWatcherRegistry;
-import com.winemall.order.orders.PayerListener;
 import com.winemall.order.orders.PickupCodeGenerator;
-import com.winemall.order.orders.ResponseTimeoutPolicy;
-import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.core.order.OrderStatus;
-import com.winemall.order.orders.core.payments.PayOrder;
-import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OfflinePaymentRules.Choice;
 import com.winemall.order.orders.core.rules.OrderSettings;
 import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.TermsVersionResolver;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.Caller;
-import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
-import com.winemall.tokens.Role;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;
@@ -33,7 +20,6 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -45,44 +31,23 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "OfflinePayment")
 class OfflinePaymentController {
 
-    private final OrderRepository orders;
-    private final OrderChangeService orderChanges;
-    private final OrderWatcherRegistry watchers;
-    private final ResponseTimeoutPolicy timeouts;
-    private final PaymentMethodPolicy paymentMethodPolicy;
-    private final OrderLimitPolicy limits;
-    private final LongHoldPolicy longHolds;
     private final TermsVersionResolver termsVersions;
     private final DataLossGate dataLossGate;
-    private final PayerListener payers;
     private final CurrentSettings currentSettings;
     private final Supplier<OrderSettings> settings;
+    private final ChooseMethodHandler handler;
 
     OfflinePaymentController(
-            OrderRepository orders,
-            OrderChangeService orderChanges,
-            OrderWatcherRegistry watchers,
-            ResponseTimeoutPolicy timeouts,
-            PaymentMethodPolicy paymentMethodPolicy,
-            OrderLimitPolicy limits,
-            LongHoldPolicy longHolds,
             TermsVersionResolver termsVersions,
             DataLossGate dataLossGate,
-            PayerListener payers,
             CurrentSettings currentSettings,
-            Supplier<OrderSettings> settings) {
-        this.orders = orders;
-        this.orderChanges = orderChanges;
-        this.watchers = watchers;
-        this.timeouts = timeouts;
-        this.paymentMethodPolicy = paymentMethodPolicy;
-        this.limits = limits;
-        this.longHolds = longHolds;
+            Supplier<OrderSettings> settings,
+            ChooseMethodHandler handler) {
         this.termsVersions = termsVersions;
         this.dataLossGate = dataLossGate;
-        this.payers = payers;
         this.currentSettings = currentSettings;
         this.settings = settings;
+        this.handler = handler;
     }
 
     /// @param id the order ID
@@ -125,19 +90,7 @@ class OfflinePaymentController {
     OrderView choose(
             Caller caller, @PathVariable UUID id, @Valid @RequestBody PaymentMethodChoice body) {
         dataLossGate.requireNoDataLoss();
-        var choice = choiceOf(body);
-        Predicate<Order> mayChoose = it -> isOwn(it, caller) || caller.has(Role.SUPPORT);
-        orders.find(new OrderId(id))
-                .filter(mayChoose.and(it -> it.offlinePayment() == null))
-                .ifPresent(it -> longHolds.requireConfirmedAddress(it, caller));
-        var order =
-                orderChanges
-                        .change(new OrderId(id), mayChoose, it -> apply(it, choice, caller))
-                        .orElseThrow(() -> OrderProblem.notFound(id));
-        if (isOwn(order, caller)) {
-            payers.paying(order, caller.mailboxHash());
-        }
-        return OrderView.of(order.offline().awaitsLongerHold() ? awaitHold(order) : order, caller);
+        return OrderView.of(handler.handle(id, choiceOf(body), caller), caller);
     }
 
     private Choice choiceOf(PaymentMethodChoice body) {
@@ -160,46 +113,6 @@ class OfflinePaymentController {
                 terms,
                 body.confirmedAge(),
                 body.expectedTotal());
-    }
-
-    private Order apply(LockedOrder locked, Choice choice, Caller caller) {
-        var order = locked.order();
-        if (isOwn(order, caller)) {
-            paymentMethodPolicy.require(choice.method(), order, caller.groups());
-            limits.checkOfflinePayment(order)
-                    .ifPresent(rejection -> {
-                        throw OrderProblem.of(rejection);
-                    });
-        } else {
-            paymentMethodPolicy.requireForStaff(choice.method(), order);
-        }
-        locked.offlinePayment()
-                .choose(choice)
-                .ifPresent(rejection -> {
-                    throw OrderProblem.of(rejection);
-                });
-        return order;
-    }
-
-    private Order awaitHold(Order before) {
-        watchers.await(before, it -> !it.offline().awaitsLongerHold(), timeouts.payment());
-        var order = orders.find(before.id()).orElseThrow();
-        if (order.offline().awaitsLongerHold()) {
-            throw new ProblemException(
-                    CommonProblem.SERVICE_UNAVAILABLE,
-                    "The stock hold has not been extended yet. Retry the request");
-        }
-        if (order.status().isEnded()) {
-            throw OrderProblem.of(
-                    order.status() == OrderStatus.TIMEOUT
-                            ? new PayOrder.Outcome.DeadlinePassed(order)
-                            : new PayOrder.Outcome.NotPayable(order));
-        }
-        return order;
-    }
-
-    private static boolean isOwn(Order order, Caller caller) {
-        return order.customerId().equals(caller.id());
     }
 
     /// A request to pay an order at pick-up or by bank transfer.

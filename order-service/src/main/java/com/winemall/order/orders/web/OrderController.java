@@ -2,10 +2,10 @@ package com.winemall.order.orders.web;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.OrderWatcherRegistry;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.persistence.OrderRepository;
 import com.winemall.order.shop.ShopOpenGate;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.Caller;
@@ -48,18 +48,21 @@ class OrderController {
     private final OrderRepository orders;
     private final OrderWatcherRegistry watchers;
     private final CellarHandoff cellar;
+    private final NewOrderFactory orderFactory;
 
     OrderController(
             NewOrderService newOrders,
             ShopOpenGate shopOpenGate,
             OrderRepository orders,
             OrderWatcherRegistry watchers,
-            CellarHandoff cellar) {
+            CellarHandoff cellar,
+            NewOrderFactory orderFactory) {
         this.newOrders = newOrders;
         this.shopOpenGate = shopOpenGate;
         this.orders = orders;
         this.watchers = watchers;
         this.cellar = cellar;
+        this.orderFactory = orderFactory;
     }
 
     /// @param prefer the time to wait for the order's outcome, in seconds, such as `wait=5`; at
@@ -135,7 +138,7 @@ class OrderController {
             caller.requireConfirmedEmail();
         }
         var order =
-                newOrders.buildOrder(
+                orderFactory.buildOrder(
                         body, caller.id(), caller.confirmedMailboxHash(), caller.groups(), null);
         var timeout = Preference.wait(prefer);
         try (var watch = watchers.watch(order.id())) {

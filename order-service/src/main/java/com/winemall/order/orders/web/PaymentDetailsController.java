@@ -2,7 +2,7 @@ package com.winemall.order.orders.web;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.order.orders.PaymentRepository;
+import com.winemall.order.orders.persistence.PaymentRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;

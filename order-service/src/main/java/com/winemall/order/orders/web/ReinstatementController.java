@@ -1,20 +1,12 @@
 package com.winemall.order.orders.web;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PaymentMethod;
-import com.winemall.order.orders.BuyerRepository;
-import com.winemall.order.orders.OrderChangeService;
-import com.winemall.order.orders.OrderRepository;
-import com.winemall.order.orders.OrderWatcherRegistry;
-import com.winemall.order.orders.ResponseTimeoutPolicy;
 import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.core.order.OrderStatus;
-import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.rules.ReinstatementRules.Outcome;
+import com.winemall.order.orders.persistence.BuyerRepository;
+import com.winemall.order.orders.persistence.OrderRepository;
 import com.winemall.order.shop.DataLossGate;
-import com.winemall.order.shop.StockClient;
-import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemCodes;
@@ -45,34 +37,22 @@ class ReinstatementController {
             new Problem("NO_STOCK_TO_REINSTATE", 409, "Too few bottles are free for the order");
 
     private final OrderRepository orders;
-    private final OrderChangeService orderChanges;
-    private final OrderWatcherRegistry watchers;
-    private final ResponseTimeoutPolicy timeouts;
-    private final StockClient stock;
     private final BuyerRepository buyers;
     private final DataLossGate dataLossGate;
-    private final CurrentSettings currentSettings;
     private final Clock clock;
+    private final ReinstateOrderHandler handler;
 
     ReinstatementController(
             OrderRepository orders,
-            OrderChangeService orderChanges,
-            OrderWatcherRegistry watchers,
-            ResponseTimeoutPolicy timeouts,
-            StockClient stock,
             BuyerRepository buyers,
             DataLossGate dataLossGate,
-            CurrentSettings currentSettings,
-            Clock clock) {
+            Clock clock,
+            ReinstateOrderHandler handler) {
         this.orders = orders;
-        this.orderChanges = orderChanges;
-        this.watchers = watchers;
-        this.timeouts = timeouts;
-        this.stock = stock;
         this.buyers = buyers;
         this.dataLossGate = dataLossGate;
-        this.currentSettings = currentSettings;
         this.clock = clock;
+        this.handler = handler;
     }
 
     /// @param id the order ID
@@ -105,23 +85,11 @@ class ReinstatementController {
             Caller caller, @PathVariable UUID id, @Valid @RequestBody Reinstatement body) {
         var lapsed = orders.find(new OrderId(id)).orElseThrow(() -> OrderProblem.notFound(id));
         requireOrdering(lapsed);
-        var forSale =
-                stock.forSale(
-                        lapsed.bill().remainingLines().stream().map(LineItem::productId).toList());
         var latePayment = body.payment() == null ? null : body.payment().by(caller);
-        var by = new Order.Staff(caller.id(), caller.name());
-        var ledger = lapsed.offlinePayment();
-        var within =
-                currentSettings
-                        .get()
-                        .paymentMethods()
-                        .timeFor(ledger == null ? PaymentMethod.TRANSFER : ledger.method());
         var outcome =
-                orderChanges.change(
-                        lapsed.id(),
-                        it -> it.reinstatement().place(latePayment, by, within, forSale));
-        return switch (outcome.orElseThrow()) {
-            case Outcome.Placed(var successor) -> OrderView.forStaff(awaitSaga(successor));
+                handler.handle(lapsed, latePayment, new Order.Staff(caller.id(), caller.name()));
+        return switch (outcome) {
+            case Outcome.Placed(var successor) -> OrderView.forStaff(successor);
             case Outcome.OutOfStock(var wine, int available) ->
                     throw new ProblemException(
                             NO_STOCK_TO_REINSTATE,
@@ -143,17 +111,6 @@ class ReinstatementController {
             throw OrderProblem.rejected(
                     NOT_REINSTATABLE, "The customer's account is deleted or blocked", lapsed);
         }
-    }
-
-    private Order awaitSaga(Order successor) {
-        if (isInProgress(successor)) {
-            watchers.await(successor, it -> !isInProgress(it), timeouts.payment());
-        }
-        return orders.find(successor.id()).orElseThrow();
-    }
-
-    private static boolean isInProgress(Order order) {
-        return order.status() == OrderStatus.PENDING || order.status() == OrderStatus.PAYING;
     }
 
     /// A request to reinstate an expired order.

@@ -2,8 +2,8 @@ package com.winemall.order.orders.web;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.orders.OrderLimitPolicy;
-import com.winemall.order.orders.RaisedLimitRepository;
-import com.winemall.order.orders.RaisedLimitRepository.RaisedLimit;
+import com.winemall.order.orders.limits.RaisedLimitRepository;
+import com.winemall.order.orders.limits.RaisedLimitRepository.RaisedLimit;
 import com.winemall.order.shop.UserClient;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;

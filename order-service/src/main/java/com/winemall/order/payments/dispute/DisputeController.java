@@ -1,10 +1,10 @@
 package com.winemall.order.payments.dispute;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.DisputeRepository;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
-import com.winemall.order.payments.RefundTrigger;
+import com.winemall.order.orders.persistence.DisputeRepository;
+import com.winemall.order.orders.persistence.RefundRepository;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
@@ -35,10 +35,10 @@ class DisputeController {
 
     private final DisputeRepository disputes;
     private final OrderChangeService orderChanges;
-    private final RefundTrigger refunds;
+    private final RefundRepository refunds;
 
     DisputeController(
-            DisputeRepository disputes, OrderChangeService orderChanges, RefundTrigger refunds) {
+            DisputeRepository disputes, OrderChangeService orderChanges, RefundRepository refunds) {
         this.disputes = disputes;
         this.orderChanges = orderChanges;
         this.refunds = refunds;

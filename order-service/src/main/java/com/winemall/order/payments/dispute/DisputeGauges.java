@@ -1,6 +1,6 @@
 package com.winemall.order.payments.dispute;
 
-import com.winemall.order.orders.DisputeRepository;
+import com.winemall.order.orders.persistence.DisputeRepository;
 import com.winemall.starter.jobs.GaugePoller;
 import org.springframework.stereotype.Component;
 

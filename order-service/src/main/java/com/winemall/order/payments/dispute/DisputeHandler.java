@@ -1,10 +1,9 @@
 package com.winemall.order.payments.dispute;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.DisputeRepository;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
-import com.winemall.order.orders.core.refunds.OrderDispute;
+import com.winemall.order.orders.persistence.DisputeRepository;
 import java.util.List;
 import java.util.Set;
 import org.springframework.stereotype.Component;
@@ -27,12 +26,6 @@ public class DisputeHandler {
             orderChanges.changeAll(
                     Set.of(order), batch -> batch.get(order).disputes().update(reported));
         }
-    }
-
-    /// @return all disputes of the order, also those that the provider no longer lists
-    public List<Dispute> updateAndList(OrderId order, List<Dispute> reported) {
-        update(order, reported);
-        return disputes.of(Set.of(order)).stream().map(OrderDispute::dispute).toList();
     }
 
     /// The orders whose disputes are not decided.

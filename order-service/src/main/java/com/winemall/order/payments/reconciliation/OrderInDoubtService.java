@@ -3,8 +3,8 @@ package com.winemall.order.payments.reconciliation;
 import com.winemall.audit.order.OrderFindings;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChangeService;
-import com.winemall.order.orders.OrderRepository;
-import com.winemall.order.payments.RefundTrigger;
+import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.persistence.RefundRepository;
 import com.winemall.order.shop.DataLossShippingGate;
 import java.util.HashSet;
 import java.util.Set;
@@ -20,14 +20,14 @@ class OrderInDoubtService {
     private final OrderRepository orders;
     private final OrderChangeService orderChanges;
     private final PaymentDifferenceRepository differences;
-    private final RefundTrigger refunds;
+    private final RefundRepository refunds;
 
     OrderInDoubtService(
             DataLossShippingGate shippingGate,
             OrderRepository orders,
             OrderChangeService orderChanges,
             PaymentDifferenceRepository differences,
-            RefundTrigger refunds) {
+            RefundRepository refunds) {
         this.shippingGate = shippingGate;
         this.orders = orders;
         this.orderChanges = orderChanges;

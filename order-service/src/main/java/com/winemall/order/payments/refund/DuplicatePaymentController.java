@@ -1,6 +1,6 @@
 package com.winemall.order.payments.refund;
 
-import com.winemall.order.orders.DuplicatePaymentRepository;
+import com.winemall.order.orders.persistence.DuplicatePaymentRepository;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import io.swagger.v3.oas.annotations.Operation;

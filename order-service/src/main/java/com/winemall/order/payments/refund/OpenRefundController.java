@@ -1,8 +1,8 @@
 package com.winemall.order.payments.refund;
 
-import com.winemall.order.orders.RefundRepository;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundState;
+import com.winemall.order.orders.persistence.RefundRepository;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;

@@ -1,7 +1,7 @@
 package com.winemall.order.payments.refund;
 
-import com.winemall.order.orders.RefundRepository;
 import com.winemall.order.orders.core.refunds.RefundState;
+import com.winemall.order.orders.persistence.RefundRepository;
 import com.winemall.starter.jobs.GaugePoller;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -4,17 +4,18 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.DueConditions;
 import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.OrderChangeService;
-import com.winemall.order.orders.OrderRepository;
-import com.winemall.order.orders.PaymentRepository;
-import com.winemall.order.orders.RefundRepository;
+import com.winemall.order.orders.OrderChildRepository;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider;
+import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.refunds.OrderDispute;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundSteps;
 import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.order.orders.core.rules.RefundRules;
-import com.winemall.order.payments.RefundTrigger;
-import com.winemall.order.payments.dispute.DisputeHandler;
+import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.persistence.PaymentRepository;
+import com.winemall.order.orders.persistence.RefundRepository;
 import com.winemall.starter.jobs.LeasedJob;
 import java.time.Clock;
 import java.time.Instant;
@@ -29,7 +30,7 @@ import org.springframework.stereotype.Component;
 
 /// Calls the provider for each refund that is due, until the refund is finished.
 @Component
-class RefundJob extends LeasedJob<Refund> implements RefundTrigger, OrderBatchListener {
+class RefundJob extends LeasedJob<Refund> implements OrderBatchListener {
 
     private static final int CALLS_MAX = 16;
     private static final Logger log = LoggerFactory.getLogger(RefundJob.class);
@@ -39,7 +40,7 @@ class RefundJob extends LeasedJob<Refund> implements RefundTrigger, OrderBatchLi
     private final OrderChangeService orderChanges;
     private final PaymentRepository payments;
     private final Supplier<RefundSteps> steps;
-    private final Clock clock;
+    private final OrderChildRepository<OrderDispute> disputes;
 
     RefundJob(
             RefundRepository refunds,
@@ -47,7 +48,7 @@ class RefundJob extends LeasedJob<Refund> implements RefundTrigger, OrderBatchLi
             OrderChangeService orderChanges,
             PaymentRepository payments,
             PaymentProvider provider,
-            DisputeHandler disputes,
+            OrderChildRepository<OrderDispute> disputes,
             Supplier<PaymentMode> mode,
             Clock clock) {
         super("refunds", CALLS_MAX, Refund.LEASE, clock);
@@ -55,8 +56,8 @@ class RefundJob extends LeasedJob<Refund> implements RefundTrigger, OrderBatchLi
         this.orders = orders;
         this.orderChanges = orderChanges;
         this.payments = payments;
-        this.steps = () -> new RefundSteps(provider, mode.get(), disputes::updateAndList);
-        this.clock = clock;
+        this.steps = () -> new RefundSteps(provider, mode.get(), this::updateDisputes);
+        this.disputes = disputes;
     }
 
     @Override
@@ -64,11 +65,6 @@ class RefundJob extends LeasedJob<Refund> implements RefundTrigger, OrderBatchLi
         if (!batch.requestedRefunds().isEmpty()) {
             callAfterCommit(batch.requestedRefunds());
         }
-    }
-
-    @Override
-    public void pollNow(OrderId order) {
-        refunds.pollNow(order, clock.instant());
     }
 
     @Override
@@ -97,6 +93,15 @@ class RefundJob extends LeasedJob<Refund> implements RefundTrigger, OrderBatchLi
                                 () -> refunds.of(Set.of(order.id())),
                                 order.holds().inDoubt());
         change(refund, rules -> rules.applyResponse(refund, response));
+    }
+
+    /// @return all disputes of the order, also those that the provider no longer lists
+    private List<Dispute> updateDisputes(OrderId order, List<Dispute> reported) {
+        if (!reported.isEmpty()) {
+            orderChanges.changeAll(
+                    Set.of(order), batch -> batch.get(order).disputes().update(reported));
+        }
+        return disputes.of(Set.of(order)).stream().map(OrderDispute::dispute).toList();
     }
 
     /// @return the refund after the change; empty if the rule did not apply

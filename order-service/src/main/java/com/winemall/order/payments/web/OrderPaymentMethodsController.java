@@ -1,9 +1,9 @@
 package com.winemall.order.payments.web;
 
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.fulfilment.Store;
 import com.winemall.order.orders.core.rules.OrderSettings;
+import com.winemall.order.orders.persistence.OrderRepository;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.order.orders.web.OrderPaymentMethod;
 import com.winemall.order.orders.web.PaymentMethodPolicy;

@@ -1,8 +1,6 @@
 package com.winemall.order.payments.webhook;
 
 import com.winemall.order.orders.OrderChangeService;
-import com.winemall.order.orders.OrderRepository;
-import com.winemall.order.orders.PaymentRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.PayOrder;
@@ -15,10 +13,11 @@ import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.orders.core.rules.LockedOrder;
+import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.persistence.PaymentRepository;
+import com.winemall.order.orders.persistence.RefundRepository;
 import com.winemall.order.payments.PayOrderHandler;
-import com.winemall.order.payments.RefundTrigger;
 import com.winemall.order.payments.dispute.DisputeHandler;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -35,21 +34,19 @@ class PaymentWebhookHandler {
     private final PaymentProvider provider;
     private final PayOrderHandler payHandler;
     private final PaymentRepository payments;
-    private final RefundTrigger refunds;
+    private final RefundRepository refunds;
     private final DisputeHandler disputes;
     private final OrderRepository orders;
     private final OrderChangeService orderChanges;
-    private final Clock clock;
 
     PaymentWebhookHandler(
             PaymentProvider provider,
             PayOrderHandler payHandler,
             PaymentRepository payments,
-            RefundTrigger refunds,
+            RefundRepository refunds,
             DisputeHandler disputes,
             OrderRepository orders,
-            OrderChangeService orderChanges,
-            Clock clock) {
+            OrderChangeService orderChanges) {
         this.provider = provider;
         this.payHandler = payHandler;
         this.payments = payments;
@@ -57,7 +54,6 @@ class PaymentWebhookHandler {
         this.disputes = disputes;
         this.orders = orders;
         this.orderChanges = orderChanges;
-        this.clock = clock;
     }
 
     /// @return whether the webhook was handled completely; if not, the provider should send it
@@ -74,7 +70,7 @@ class PaymentWebhookHandler {
         if (approved != null && order.status() == OrderStatus.PREPARING && !mayBePaidOffline) {
             return true;
         }
-        payments.retryNow(order.id(), clock.instant());
+        payments.retryNow(order.id());
         if (!order.awaitsPayment() || mayBePaidOffline) {
             refunds.pollNow(order.id());
             return checkAtProvider(order);

@@ -26,7 +26,8 @@ class CustomerOrderControllerTest {
                         null,
                         users,
                         new TokenSeparationOfDuties(),
-                        new AgeCheck(() -> adultCheck));
+                        new AgeCheck(() -> adultCheck),
+                        null);
         var body =
                 new NewOrder(
                         List.of(new NewOrder.Line(UUID.randomUUID(), 1, null)),

@@ -4,12 +4,12 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.RefundRepository;
+import com.winemall.order.orders.OrderChildRepository;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundState;
-import com.winemall.order.orders.core.refunds.ReturnedMoney;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlTable;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,14 +19,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// The tables `refund` and `returned_money`. Only `due_at` changes without the lock of the order.
+/// Stored refunds. These methods read and lease them without locking their orders.
 @Repository
-class JdbcRefundRepository implements RefundRepository {
+public class RefundRepository implements OrderChildRepository<Refund> {
 
     private static final SqlTable<Refund> TABLE = SqlTable.of("refund", "id", Refund.class);
 
-    private static final SqlTable<ReturnedMoney> LEDGER =
-            SqlTable.of("returned_money", "order_id", ReturnedMoney.class);
     private static final String COLUMNS = TABLE.names();
 
     /// This condition matches that of the partial index `refund_open`.
@@ -36,9 +34,11 @@ class JdbcRefundRepository implements RefundRepository {
     private static final String LISTED = OPEN + " and (:state::text is null or state = :state)";
 
     private final JdbcClient jdbc;
+    private final Clock clock;
 
-    JdbcRefundRepository(JdbcClient jdbc) {
+    RefundRepository(JdbcClient jdbc, Clock clock) {
         this.jdbc = jdbc;
+        this.clock = clock;
     }
 
     /// Returns the refunds in the order in which they were requested.
@@ -57,12 +57,6 @@ class JdbcRefundRepository implements RefundRepository {
         TABLE.store(jdbc, rows);
     }
 
-    @Override
-    public void addLedgerEntries(List<ReturnedMoney> entries) {
-        LEDGER.insert(jdbc, entries);
-    }
-
-    @Override
     public Optional<Refund> find(UUID id) {
         return jdbc.sql("select " + COLUMNS + " from refund where id = :id")
                 .param("id", id)
@@ -70,8 +64,8 @@ class JdbcRefundRepository implements RefundRepository {
                 .optional();
     }
 
-    @Override
-    public void pollNow(OrderId order, Instant now) {
+    /// Makes an order's refunds due now, if their state may have changed at the provider.
+    public void pollNow(OrderId order) {
         jdbc.sql(
 """
 update refund
@@ -79,11 +73,11 @@ set due_at = :now
 where order_id = :order and state in ('ACCEPTED', 'HELD', 'FAILED', 'REFUNDED')
 """)
                 .param("order", order.value())
-                .param("now", utc(now))
+                .param("now", utc(clock.instant()))
                 .update();
     }
 
-    @Override
+    /// Leases refunds that are due, skipping those that another transaction has locked.
     public List<Refund> lease(Instant now, Instant until, int max) {
         return jdbc.sql(
 """
@@ -106,7 +100,9 @@ returning %s
                 .list();
     }
 
-    @Override
+    /// Lists the refunds that customers still wait for, the oldest first.
+    ///
+    /// @param state the state filter, or null for all states
     public List<Refund> open(@Nullable RefundState state, long offset, int size) {
         return jdbc.sql(
                         "select %s from refund where %s order by requested_at, id offset :offset limit :size"
@@ -118,7 +114,6 @@ returning %s
                 .list();
     }
 
-    @Override
     public long countOpen(@Nullable RefundState state) {
         return jdbc.sql("select count(*) from refund where " + LISTED)
                 .param("state", state == null ? null : state.name())
@@ -126,7 +121,7 @@ returning %s
                 .single();
     }
 
-    @Override
+    /// Counts the open refunds by their state.
     public List<OpenRefunds> countOpenByState() {
         return jdbc.sql(
                         "select state, count(*) as refunds, min(since) as oldest from refund where %s group by state"
@@ -134,4 +129,7 @@ returning %s
                 .query(RecordMapper.of(OpenRefunds.class))
                 .list();
     }
+
+    /// @param oldest the earliest time at which one of them got this state
+    public record OpenRefunds(RefundState state, long refunds, Instant oldest) {}
 }

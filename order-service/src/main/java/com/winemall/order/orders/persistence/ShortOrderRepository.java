@@ -4,24 +4,26 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.reply.ShortageChanged;
-import com.winemall.order.orders.ShortOrderRepository;
 import java.util.Set;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// The table `shortage`.
+/// The paid orders that lack bottles, as product-service last reported them.
 @Repository
-class JdbcShortOrderRepository implements ShortOrderRepository {
+public class ShortOrderRepository {
 
     private final JdbcClient jdbc;
 
-    JdbcShortOrderRepository(JdbcClient jdbc) {
+    ShortOrderRepository(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 
     /// The select sees the row as it was before the insert.
-    @Override
+    ///
+    /// Stores the report, unless a newer one is stored.
+    ///
+    /// @return the orders that it or the stored report names
     public Set<OrderId> store(ShortageChanged report) {
         return jdbc.sql(
                         """
@@ -42,7 +44,6 @@ class JdbcShortOrderRepository implements ShortOrderRepository {
                 .set();
     }
 
-    @Override
     public Set<OrderId> all() {
         return jdbc.sql("select unnest(orders) from shortage")
                 .query((row, _) -> new OrderId(row.getObject(1, UUID.class)))

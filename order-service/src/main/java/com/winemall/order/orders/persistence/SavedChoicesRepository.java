@@ -7,7 +7,6 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.SavedChoices;
 import com.winemall.order.orders.SavedChoices.RecentAddress;
-import com.winemall.order.orders.SavedChoicesRepository;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -23,19 +22,21 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
+/// Derives saved choices from the orders. The shop keeps no separate address book, which it would
+/// also have to export and delete.
 @Repository
-class JdbcSavedChoicesRepository implements SavedChoicesRepository {
+public class SavedChoicesRepository {
 
     private static final int ORDERS_MAX = 100;
     private static final int ADDRESSES_MAX = 10;
 
     private final JdbcClient jdbc;
 
-    JdbcSavedChoicesRepository(JdbcClient jdbc) {
+    SavedChoicesRepository(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 
-    @Override
+    /// Returns an entry for each customer, with one query for all.
     public Map<CustomerId, SavedChoices> ofAll(Set<CustomerId> customers) {
         if (customers.isEmpty()) {
             return Map.of();
@@ -75,7 +76,10 @@ class JdbcSavedChoicesRepository implements SavedChoicesRepository {
 
     /// The foreign key locks each order, and all transactions lock orders in the order of their
     /// ids. An existing mark is ignored, so that both requests of a double click succeed.
-    @Override
+    ///
+    /// Stops offering the address of this order. The orders themselves keep it.
+    ///
+    /// @return false if the customer has no such order with an address
     public boolean hideAddress(CustomerId customer, OrderId order) {
         return jdbc.sql(
                         """
@@ -139,5 +143,9 @@ class JdbcSavedChoicesRepository implements SavedChoicesRepository {
                     unpaid,
                     List.copyOf(addresses.values()));
         }
+    }
+
+    public SavedChoices of(CustomerId customer) {
+        return Objects.requireNonNull(ofAll(Set.of(customer)).get(customer));
     }
 }

@@ -3,19 +3,19 @@ package com.winemall.order.orders.persistence;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.DuplicatePaymentRepository;
 import com.winemall.order.orders.OrderChildRepository;
 import com.winemall.order.orders.core.payments.DuplicatePayment;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlArrays;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
+/// What the provider has charged for orders that were paid at pick-up or by transfer.
 @Repository
-class JdbcDuplicatePaymentRepository
-        implements DuplicatePaymentRepository, OrderChildRepository<DuplicatePayment> {
+public class DuplicatePaymentRepository implements OrderChildRepository<DuplicatePayment> {
 
     /// If the offline payment is withdrawn before the refund, the charge is no longer a second
     /// payment, but the order's own attempt.
@@ -24,7 +24,7 @@ class JdbcDuplicatePaymentRepository
 
     private final JdbcClient jdbc;
 
-    JdbcDuplicatePaymentRepository(JdbcClient jdbc) {
+    DuplicatePaymentRepository(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 
@@ -58,8 +58,9 @@ class JdbcDuplicatePaymentRepository
         }
     }
 
+    /// Lists those that are not refunded first, and then the newest.
+    ///
     /// The order's own payment is due until the provider has responded to the refund request.
-    @Override
     public List<DuplicatePaymentView> list(long offset, int size) {
         return jdbc.sql(
                         """
@@ -77,8 +78,25 @@ class JdbcDuplicatePaymentRepository
                 .list();
     }
 
-    @Override
     public long count() {
         return jdbc.sql("select count(*) " + LISTED).query(Long.class).single();
+    }
+
+    /// A duplicate online charge for an order paid at pick-up or by bank transfer.
+    ///
+    /// @param orderId the order ID
+    /// @param amount the amount charged, in minor units of the shop's currency
+    /// @param state the status of the automatic refund. `FAILED` means that staff must refund the
+    ///   charge at the provider
+    /// @param foundAt when the charge was detected
+    public record DuplicatePaymentView(
+            OrderId orderId, long amount, State state, Instant foundAt) {}
+
+    public enum State {
+        REFUNDING,
+        /// The provider has accepted the refund, or staff have made it in the provider's dashboard.
+        REFUNDED,
+        /// The provider cannot refund it, or it is disputed.
+        FAILED
     }
 }

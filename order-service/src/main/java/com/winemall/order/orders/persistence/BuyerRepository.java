@@ -6,7 +6,6 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.BuyerRepository;
 import com.winemall.order.orders.core.order.Holds;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.starter.database.jdbc.RecordMapper;
@@ -22,8 +21,9 @@ import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
+/// Queries about customers for other modules, based on their orders.
 @Repository
-class JdbcBuyerRepository implements BuyerRepository {
+public class BuyerRepository {
 
     /// `offset 0` keeps PostgreSQL from scanning all payments for a hash join. The arguments are a
     /// condition, and further columns to group by.
@@ -51,12 +51,13 @@ class JdbcBuyerRepository implements BuyerRepository {
     private final JdbcClient jdbc;
     private final Supplier<PaymentMode> mode;
 
-    JdbcBuyerRepository(JdbcClient jdbc, Supplier<PaymentMode> mode) {
+    BuyerRepository(JdbcClient jdbc, Supplier<PaymentMode> mode) {
         this.jdbc = jdbc;
         this.mode = mode;
     }
 
-    @Override
+    /// Returns those of the customers who paid for an order before this time. The order must not be
+    /// on hold, and the shop must have kept some of its money, counted as in [#bySpending].
     public Set<CustomerId> findBuyersBefore(Instant time, Collection<CustomerId> among) {
         return spending(
                         "customer_id = any(:ids::uuid[]) and captured_at < :time",
@@ -72,7 +73,7 @@ class JdbcBuyerRepository implements BuyerRepository {
                 .collect(Collectors.toSet());
     }
 
-    @Override
+    /// Returns those of the customers who have deleted their accounts.
     public Set<CustomerId> findDeleted(Collection<CustomerId> among) {
         return jdbc.sql(
                         "select customer_id from former_customer where customer_id = any(:ids::uuid[])")
@@ -81,7 +82,7 @@ class JdbcBuyerRepository implements BuyerRepository {
                 .set();
     }
 
-    @Override
+    /// Returns whether the customer's account has been blocked at any moment since this time.
     public boolean wasBlockedSince(CustomerId customer, Instant time) {
         return jdbc.sql(
                         """
@@ -94,24 +95,28 @@ class JdbcBuyerRepository implements BuyerRepository {
                 .single();
     }
 
-    @Override
+    /// Returns what customers have paid for orders since a time, less refunds and chargebacks, with
+    /// the highest amount first. Former customers are left out, and so are orders whose money had
+    /// been recorded by mistake, and test payments once the shop is live.
     public List<Buyer> bySpending(Instant since, int max) {
         return spending("placed_at >= :since", "", "order by spent desc, customer_id limit :max")
                 .param("since", utc(since))
                 .param("max", max)
-                .query(JdbcBuyerRepository::buyer)
+                .query(BuyerRepository::buyer)
                 .list();
     }
 
-    @Override
+    /// Returns what those of the customers who have bought anything have paid in all, counted as in
+    /// [#bySpending].
     public List<Buyer> among(Collection<CustomerId> customers) {
         return spending("customer_id = any(:ids::uuid[])", "", "")
                 .param("ids", texts(customers, CustomerId::value))
-                .query(JdbcBuyerRepository::buyer)
+                .query(BuyerRepository::buyer)
                 .list();
     }
 
-    @Override
+    /// Returns the first customers of a ranking of all buyers. It is a read model, which lags
+    /// behind [#among] by some seconds.
     public List<CustomerId> top(Ranking ranking, int max) {
         var key =
                 switch (ranking) {
@@ -132,8 +137,9 @@ class JdbcBuyerRepository implements BuyerRepository {
                 .list();
     }
 
+    /// Deletes what the read model of [#top] stores about deleted accounts.
+    ///
     /// Rows that the projection is writing are left for the next call, to avoid a deadlock.
-    @Override
     public void deleteSpendingOfFormerCustomers() {
         jdbc.sql(
                         """
@@ -146,14 +152,16 @@ class JdbcBuyerRepository implements BuyerRepository {
                 .update();
     }
 
-    @Override
+    /// Locks the read model of [#top] until the transaction ends, so that its projection cannot
+    /// store what it read earlier. Call it before locking an order, which would otherwise stay
+    /// locked while this waits for the projection.
     public void lockSpending() {
         jdbc.sql("select change_number from projection_cursor for update")
                 .query(Long.class)
                 .single();
     }
 
-    @Override
+    /// Recalculates a customer in the read model of [#top]. Call [#lockSpending] first.
     public void updateSpendingOf(CustomerId customer) {
         updateSpending("select unnest(:ids::uuid[]) as customer_id", List.of(customer.value()));
     }
@@ -209,4 +217,15 @@ class JdbcBuyerRepository implements BuyerRepository {
 
     /// A customer's orders that have the same holds.
     private record Purchases(CustomerId customerId, Holds holds) {}
+
+    /// A descending order of buyers. Ties are broken by customer ID.
+    public enum Ranking {
+        SPENT,
+        LAST_ORDER
+    }
+
+    /// @param spent the amount spent, in minor units
+    /// @param orders the paid orders that were not fully refunded
+    /// @param lastOrderAt when the last of them was placed
+    public record Buyer(CustomerId customerId, long spent, int orders, Instant lastOrderAt) {}
 }

@@ -4,29 +4,34 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.PaymentRepository;
 import com.winemall.order.orders.core.payments.Payment;
+import com.winemall.order.orders.core.payments.PaymentStatus;
+import com.winemall.order.orders.core.payments.PaymentSteps;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlTable;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Payments in PostgreSQL, one statement for a whole batch.
+/// Stored payments. These methods read and lease them without locking their orders.
 @Repository
-class JdbcPaymentRepository implements PaymentRepository {
+public class PaymentRepository implements PaymentSteps.StoredPayments {
 
-    static final SqlTable<Payment> TABLE = SqlTable.of("payment", "order_id", Payment.class);
+    private static final SqlTable<Payment> TABLE = OrderRepository.PAYMENTS;
 
     private final JdbcClient jdbc;
+    private final Clock clock;
 
-    JdbcPaymentRepository(JdbcClient jdbc) {
+    PaymentRepository(JdbcClient jdbc, Clock clock) {
         this.jdbc = jdbc;
+        this.clock = clock;
     }
 
     @Override
@@ -44,14 +49,13 @@ where order_id = :order and attempt = :attempt and status = 'AUTHORIZING'
                 == 1;
     }
 
-    @Override
     public Map<OrderId, Payment> of(Set<OrderId> orders) {
         return byOrder(
                 jdbc.sql(TABLE.select() + "where order_id = any(:ids::uuid[])")
                         .param("ids", texts(orders, OrderId::value)));
     }
 
-    @Override
+    /// Leases payments that are due, skipping those that another transaction has locked.
     public List<Payment> lease(Instant now, Instant until, int max) {
         return jdbc.sql(
                         """
@@ -74,7 +78,9 @@ where order_id = :order and attempt = :attempt and status = 'AUTHORIZING'
                 .list();
     }
 
-    @Override
+    /// Returns the payments whose last change was in this period, except those of free orders.
+    ///
+    /// @param until the end of the range (exclusive)
     public Map<OrderId, Payment> changed(Instant from, Instant until) {
         return byOrder(
                 jdbc.sql(
@@ -88,7 +94,9 @@ where order_id = :order and attempt = :attempt and status = 'AUTHORIZING'
                         .param("until", utc(until)));
     }
 
-    @Override
+    /// Returns whether any money was ever taken, even if it was refunded later.
+    ///
+    /// @param test whether to look for test payments or for real ones
     public boolean anyCaptured(boolean test) {
         return jdbc.sql(
 """
@@ -100,8 +108,8 @@ select exists (select 1 from payment
                 .single();
     }
 
-    @Override
-    public void retryNow(OrderId order, Instant now) {
+    /// Makes a payment due now if it is waiting for a retry after a failed request.
+    public void retryNow(OrderId order) {
         jdbc.sql(
                         """
                         update payment
@@ -109,12 +117,13 @@ select exists (select 1 from payment
                         where order_id = :order and failures > 0 and due_at > :now
                         """)
                 .param("order", order.value())
-                .param("now", utc(now))
+                .param("now", utc(clock.instant()))
                 .update();
     }
 
+    /// Counts the payments that await a provider request, by status.
+    ///
     /// An offline payment that closes an earlier attempt counts as RETURNING.
-    @Override
     public List<InFlightPayments> countInFlight() {
         return jdbc.sql(
                         """
@@ -134,4 +143,14 @@ select exists (select 1 from payment
         return statement.query(TABLE).list().stream()
                 .collect(Collectors.toMap(Payment::orderId, payment -> payment));
     }
+
+    @Override
+    public Optional<Payment> find(OrderId order) {
+        return Optional.ofNullable(of(Set.of(order)).get(order));
+    }
+
+    /// @param retrying the number of payments whose last provider request got no response
+    /// @param oldest the earliest time at which one of them last changed
+    public record InFlightPayments(
+            PaymentStatus status, long payments, long retrying, Instant oldest) {}
 }

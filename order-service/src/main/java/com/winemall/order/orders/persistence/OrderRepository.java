@@ -4,15 +4,18 @@ import static com.winemall.order.orders.persistence.OrderRowMapper.SELECT;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
+import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.OrderRepository;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.StoreId;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderState;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.Payment;
+import com.winemall.order.orders.core.refunds.ReturnedMoney;
+import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlTable;
 import java.sql.PreparedStatement;
@@ -36,11 +39,15 @@ import org.springframework.jdbc.core.namedparam.NamedParameterJdbcOperations;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Orders in PostgreSQL, one statement for a whole batch.
+/// Stored orders. Only `OrderChangeService` locks and writes them.
 @Repository
-class JdbcOrderRepository implements OrderRepository {
+public class OrderRepository {
 
-    private static final SqlTable<Payment> PAYMENTS = JdbcPaymentRepository.TABLE;
+    public static final SqlTable<Payment> PAYMENTS =
+            SqlTable.of("payment", "order_id", Payment.class);
+
+    private static final SqlTable<ReturnedMoney> LEDGER =
+            SqlTable.of("returned_money", "order_id", ReturnedMoney.class);
 
     private static final Update UPDATE_ALL = Update.of(OrderRowMapper.TABLE);
     private static final Update UPDATE_PAYMENT_STEP = Update.of(OrderRowMapper.PAYMENT_STEP);
@@ -74,20 +81,21 @@ class JdbcOrderRepository implements OrderRepository {
     private final JdbcClient jdbc;
     private final NamedParameterJdbcOperations statements;
 
-    JdbcOrderRepository(JdbcClient jdbc, NamedParameterJdbcOperations statements) {
+    OrderRepository(JdbcClient jdbc, NamedParameterJdbcOperations statements) {
         this.jdbc = jdbc;
         this.statements = statements;
     }
 
-    @Override
     public void insert(Collection<Order> orders) {
         OrderRowMapper.TABLE.insert(jdbc, orders.stream().map(Order::state).toList());
     }
 
+    /// Locks orders. Unknown ids are left out. The other orders in their boxes are locked with
+    /// them, but are not returned.
+    ///
     /// All transactions lock in the same sequence: first the orders without a box, then whole
     /// boxes, each ordered by id. A payment is locked after its order. Most batches need only the
     /// first round trip.
-    @Override
     public Locked lock(Set<OrderId> ids) {
         if (ids.isEmpty()) {
             return new Locked(List.of(), this::lockPayments);
@@ -133,7 +141,7 @@ class JdbcOrderRepository implements OrderRepository {
                 .formatted(PAYMENTS.names(), orderIds);
     }
 
-    @Override
+    /// Locks the orders in these boxes, ordered by id.
     public List<Order> lockBoxes(Set<OrderId> boxIds) {
         return lockWhere("box_id = any(:ids::uuid[])", boxIds);
     }
@@ -145,7 +153,7 @@ class JdbcOrderRepository implements OrderRepository {
                 .list();
     }
 
-    @Override
+    /// Returns the orders in a box, the oldest first.
     public List<Order> inBox(OrderId boxId) {
         return jdbc.sql(SELECT + "where box_id = :id order by id")
                 .param("id", boxId.value())
@@ -153,7 +161,10 @@ class JdbcOrderRepository implements OrderRepository {
                 .list();
     }
 
-    @Override
+    /// Locks orders that are due, skipping those that another transaction has locked.
+    ///
+    /// @param resendsDueBy the cut-off used instead of `now` for orders waiting on the saga rather
+    ///   than a customer
     public List<Order> lockDue(Instant now, Instant resendsDueBy, int max) {
         return jdbc.sql(
                         SELECT
@@ -171,7 +182,8 @@ class JdbcOrderRepository implements OrderRepository {
                 .list();
     }
 
-    @Override
+    /// Locks the payments of orders that are already locked. Payments need their own lock, because
+    /// their leases and references change without the order's lock.
     public List<Payment> lockPayments(Set<OrderId> ids) {
         return jdbc.sql(lockPaymentsSql(":ids::uuid[]"))
                 .param("ids", texts(ids, OrderId::value))
@@ -179,7 +191,7 @@ class JdbcOrderRepository implements OrderRepository {
                 .list();
     }
 
-    @Override
+    /// Updates orders, and inserts or replaces payments.
     public void update(List<Order> orders, List<Payment> payments) {
         var update =
                 orders.stream().allMatch(OrderRowMapper::isPaymentStep)
@@ -198,28 +210,26 @@ class JdbcOrderRepository implements OrderRepository {
         }
     }
 
-    @Override
+    /// Returns the order that was placed last, of any customer.
     public Optional<Order> newest() {
         return jdbc.sql(SELECT + "order by number desc, id desc limit 1")
                 .query(OrderRowMapper::order)
                 .optional();
     }
 
-    @Override
     public Set<OrderId> inDoubt() {
         return jdbc.sql("select id from customer_order where in_doubt")
                 .query((row, _) -> new OrderId(row.getObject("id", UUID.class)))
                 .set();
     }
 
-    @Override
     public boolean anyExists() {
         return jdbc.sql("select exists (select 1 from customer_order)")
                 .query(Boolean.class)
                 .single();
     }
 
-    @Override
+    /// Returns the unfinished orders that are to be collected in these stores.
     public Set<OrderId> awaitingPickupIn(Collection<StoreId> stores) {
         if (stores.isEmpty()) {
             return Set.of();
@@ -236,7 +246,7 @@ class JdbcOrderRepository implements OrderRepository {
                 .set();
     }
 
-    @Override
+    /// Returns the orders that are paid by transfer, and are unpaid or lack money.
     public Set<OrderId> awaitingTransfer() {
         return jdbc.sql(
                         """
@@ -249,7 +259,7 @@ class JdbcOrderRepository implements OrderRepository {
                 .set();
     }
 
-    @Override
+    /// Returns the addresses of the orders of these customers, in no particular order.
     public Map<CustomerId, List<Fulfilment.Address>> addressesOf(Collection<CustomerId> customers) {
         Map<CustomerId, List<Fulfilment.Address>> addresses = new HashMap<>();
         jdbc.sql(
@@ -273,7 +283,9 @@ class JdbcOrderRepository implements OrderRepository {
         return addresses;
     }
 
-    @Override
+    /// Returns the statuses of the orders that are active, or have changed since a time.
+    ///
+    /// @param max the number of orders for each customer; the newest are chosen
     public List<CurrentStatus> currentStatuses(
             Collection<CustomerId> customers, Instant since, int max) {
         return jdbc.sql(
@@ -301,7 +313,12 @@ class JdbcOrderRepository implements OrderRepository {
                 .list();
     }
 
-    @Override
+    /// Adds entries to the ledger, in the transaction that stores their refunds or disputes.
+    public void addLedgerEntries(List<ReturnedMoney> entries) {
+        LEDGER.insert(jdbc, entries);
+    }
+
+    /// Unknown ids are left out.
     public List<Order> findAll(Set<OrderId> ids) {
         return jdbc.sql(SELECT + "where id = any(:ids::uuid[])")
                 .param("ids", texts(ids, OrderId::value))
@@ -309,7 +326,7 @@ class JdbcOrderRepository implements OrderRepository {
                 .list();
     }
 
-    @Override
+    /// Returns the orders that replace bottles of these, the oldest first.
     public List<Order> replacementsOf(Set<OrderId> ids) {
         return jdbc.sql(SELECT + "where replaces = any(:ids::uuid[]) order by id")
                 .param("ids", texts(ids, OrderId::value))
@@ -317,7 +334,8 @@ class JdbcOrderRepository implements OrderRepository {
                 .list();
     }
 
-    @Override
+    /// Returns orders whose deadline to pay or to collect was not moved for all closed days up to
+    /// `closedUntil`, or up to `stoppedUntil` for a short payment window, which ignores holidays.
     public Set<OrderId> withDeadlineCountingBefore(
             Instant closedUntil, Instant stoppedUntil, int max) {
         return jdbc.sql(
@@ -336,7 +354,6 @@ class JdbcOrderRepository implements OrderRepository {
                 .set();
     }
 
-    @Override
     public Optional<Order> find(OrderId id) {
         return jdbc.sql(SELECT + "where id = :id")
                 .param("id", id.value())
@@ -344,7 +361,10 @@ class JdbcOrderRepository implements OrderRepository {
                 .optional();
     }
 
-    @Override
+    /// A customer's orders, newest first.
+    ///
+    /// @param status the status filter, or null for all statuses
+    /// @param after the list starts behind this order; null for the newest
     public List<Order> of(
             CustomerId customer,
             @Nullable OrderStatus status,
@@ -370,7 +390,6 @@ class JdbcOrderRepository implements OrderRepository {
                 .list();
     }
 
-    @Override
     public long count(CustomerId customer, @Nullable OrderStatus status) {
         return jdbc.sql(
                         """
@@ -396,4 +415,19 @@ class JdbcOrderRepository implements OrderRepository {
             return new Update(table, sql, "with orders as (" + sql + ") " + PAYMENTS.upsert());
         }
     }
+
+    /// @param orders the locked orders, ordered by id
+    /// @param payments [#lockPayments], without a query if they were locked with the orders
+    public record Locked(List<Order> orders, OrderBatch.Source<Payment> payments) {}
+
+    /// @param position the 1-based position in the backorder queue
+    public record CurrentStatus(
+            OrderId id,
+            CustomerId customerId,
+            OrderStatus status,
+            @Nullable CancelReason reason,
+            @Nullable Long position,
+            @Nullable SaleId saleId,
+            long version,
+            Instant updatedAt) {}
 }

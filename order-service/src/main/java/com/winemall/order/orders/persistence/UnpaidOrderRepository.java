@@ -8,7 +8,6 @@ import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.PromoCode;
-import com.winemall.order.orders.UnpaidOrderRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
@@ -23,8 +22,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
+/// What customers have ordered and not paid.
 @Repository
-class JdbcUnpaidOrderRepository implements UnpaidOrderRepository, RetentionPolicyProvider {
+public class UnpaidOrderRepository implements RetentionPolicyProvider {
 
     /// Longer than the longest pause that a merchant can set, plus the time to pay.
     private static final Duration NETWORK_RETENTION = Duration.ofDays(8);
@@ -40,16 +40,17 @@ class JdbcUnpaidOrderRepository implements UnpaidOrderRepository, RetentionPolic
 
     private final JdbcClient jdbc;
 
-    JdbcUnpaidOrderRepository(JdbcClient jdbc) {
+    UnpaidOrderRepository(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 
-    @Override
+    /// Locks these customers until the end of the transaction, so that each of them places one
+    /// order at a time, on all instances.
     public void lock(Set<CustomerId> customers) {
         lock(texts(customers, CustomerId::value));
     }
 
-    @Override
+    /// Like [#lock], for the unconfirmed customers of these client networks.
     public void lockNetworks(Set<String> networks) {
         lock(texts(networks, network -> network));
     }
@@ -69,7 +70,10 @@ class JdbcUnpaidOrderRepository implements UnpaidOrderRepository, RetentionPolic
 
     /// This query is separate from the one that takes the lock, so that it sees what the previous
     /// holder of the lock has committed.
-    @Override
+    ///
+    /// @param lapsedMax how many orders may end unpaid
+    /// @param since the cut-off time; orders that ended unpaid earlier are ignored
+    /// @return customers without such orders are left out
     public Map<CustomerId, Unpaid> of(Set<CustomerId> customers, int lapsedMax, Instant since) {
         return count("customer_id", OF_CUSTOMERS + "sale_id is null", customers, lapsedMax, since)
                 .entrySet()
@@ -80,7 +84,8 @@ class JdbcUnpaidOrderRepository implements UnpaidOrderRepository, RetentionPolic
                                 Map.Entry::getValue));
     }
 
-    @Override
+    /// Like [#of], but counts only the orders that were to be paid at pick-up or by transfer,
+    /// including those of sales.
     public Unpaid withOfflinePayment(CustomerId customer, int lapsedMax, Instant since) {
         return count(
                         "customer_id",
@@ -91,7 +96,7 @@ class JdbcUnpaidOrderRepository implements UnpaidOrderRepository, RetentionPolic
                 .getOrDefault(customer.toString(), Unpaid.NOTHING);
     }
 
-    @Override
+    /// Like [#of], for all unconfirmed customers of a client network together.
     public Unpaid ofNetwork(String network, int lapsedMax, Instant since) {
         var orders =
                 "order_network join customer_order on id = order_id where network = any(:holders::text[])";
@@ -154,7 +159,7 @@ class JdbcUnpaidOrderRepository implements UnpaidOrderRepository, RetentionPolic
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    @Override
+    /// Returns the promo code of each unpaid order in [#ofNetwork] that has one.
     public List<PromoCode> unpaidPromoCodesOfNetwork(String network) {
         return jdbc.sql(
                         """
@@ -167,7 +172,7 @@ class JdbcUnpaidOrderRepository implements UnpaidOrderRepository, RetentionPolic
                 .list();
     }
 
-    @Override
+    /// Records that unconfirmed customers have placed these orders from a client network.
     public void addToNetwork(String network, List<Order> orders) {
         jdbc.sql(
                         """
@@ -188,7 +193,7 @@ class JdbcUnpaidOrderRepository implements UnpaidOrderRepository, RetentionPolic
                         "order_network", "placed_at < :before", NETWORK_RETENTION));
     }
 
-    @Override
+    /// @return the units in the waiting and undecided backorders of these customers
     public Map<CustomerAndProduct, Integer> backorderedBy(Set<CustomerId> customers) {
         if (customers.isEmpty()) {
             return Map.of();
@@ -217,4 +222,14 @@ class JdbcUnpaidOrderRepository implements UnpaidOrderRepository, RetentionPolic
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
+
+    /// @param bottles the bottles and items of goods in pending or payable orders
+    /// @param lapsedAt when the first of the last `lapsedMax` unpaid orders ended; absent if there
+    ///   were fewer
+    public record Unpaid(Bottles bottles, @Nullable Instant lapsedAt) {
+
+        public static final Unpaid NOTHING = new Unpaid(Bottles.NONE, null);
+    }
+
+    public record CustomerAndProduct(CustomerId customerId, ProductId productId) {}
 }

@@ -1,8 +1,9 @@
 package com.winemall.order.orders.persistence;
 
+import com.winemall.contracts.Bottles;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
-import com.winemall.order.orders.PackSizeRepository;
+import com.winemall.order.orders.core.order.Order;
 import com.winemall.starter.database.lock.QueryLock;
 import com.winemall.starter.database.pubsub.ChannelListener;
 import com.winemall.starter.database.pubsub.PostgresPubSub;
@@ -16,10 +17,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Stores the pack sizes in the table `pack_size`, and keeps them in memory. Each instance reads
-/// them again when it is notified of a change, or may have missed a notification.
+/// How many bottles one unit of a wine has. The lines of an order get this with their prices, so
+/// this read model of product-service's sizes serves what is decided before that: limits, and
+/// offers. Stores the pack sizes in the table `pack_size`, and keeps them in memory. Each instance
+/// reads them again when it is notified of a change, or may have missed a notification.
 @Component
-class JdbcPackSizeRepository implements PackSizeRepository, ChannelListener {
+public class PackSizeRepository implements ChannelListener {
 
     private static final String CHANNEL = "pack_size_changed";
 
@@ -28,12 +31,12 @@ class JdbcPackSizeRepository implements PackSizeRepository, ChannelListener {
     private final QueryLock lock = new QueryLock();
     private volatile @Nullable Map<ProductId, Integer> sizes;
 
-    JdbcPackSizeRepository(JdbcClient jdbc, PostgresPubSub notifications) {
+    PackSizeRepository(JdbcClient jdbc, PostgresPubSub notifications) {
         this.jdbc = jdbc;
         this.notifications = notifications;
     }
 
-    @Override
+    /// Returns 1 for single bottles and for an unknown wine, and 0 for goods. This needs no query.
     public int of(ProductId product) {
         if (sizes == null) {
             resync();
@@ -41,7 +44,7 @@ class JdbcPackSizeRepository implements PackSizeRepository, ChannelListener {
         return Objects.requireNonNull(sizes).getOrDefault(product, 1);
     }
 
-    @Override
+    /// Stores the sizes that are newer than the stored ones, in the caller's transaction.
     public void store(List<PackSizeChanged> events) {
         // Sorted by id, so that two instances cannot deadlock.
         events.stream()
@@ -100,5 +103,16 @@ class JdbcPackSizeRepository implements PackSizeRepository, ChannelListener {
                         .collect(
                                 Collectors.toUnmodifiableMap(
                                         Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    public boolean isGoods(ProductId product) {
+        return of(product) == 0;
+    }
+
+    /// Counts an order for the limits on unpaid bottles. An item of goods counts as one bottle, or
+    /// a customer could hold all of them without paying.
+    public Bottles countedTowardsLimit(Order order) {
+        return Bottles.sum(
+                order.lines(), line -> line.units().toBottles(Math.max(1, of(line.productId()))));
     }
 }

@@ -3,7 +3,7 @@ package com.winemall.order.orders.persistence;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.WithdrawalRepository;
+import com.winemall.order.orders.OrderChildRepository;
 import com.winemall.order.orders.core.refunds.Withdrawal;
 import com.winemall.starter.database.jdbc.SqlTable;
 import java.util.List;
@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// The table `withdrawal`.
+/// Stored withdrawals. These queries do not lock the orders.
 @Repository
-class JdbcWithdrawalRepository implements WithdrawalRepository {
+public class WithdrawalRepository implements OrderChildRepository<Withdrawal> {
 
     private static final SqlTable<Withdrawal> TABLE =
             SqlTable.of("withdrawal", "id", Withdrawal.class);
@@ -31,7 +31,7 @@ class JdbcWithdrawalRepository implements WithdrawalRepository {
 
     private final JdbcClient jdbc;
 
-    JdbcWithdrawalRepository(JdbcClient jdbc) {
+    WithdrawalRepository(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 
@@ -49,12 +49,13 @@ class JdbcWithdrawalRepository implements WithdrawalRepository {
         TABLE.store(jdbc, rows);
     }
 
-    @Override
     public Optional<Withdrawal> find(UUID id) {
         return jdbc.sql(SELECT + "where id = :id").param("id", id).query(TABLE).optional();
     }
 
-    @Override
+    /// Lists the withdrawals of all customers, the oldest first.
+    ///
+    /// @param after the id of the withdrawal before the first one; null for the start
     public List<Withdrawal> page(Filter filter, @Nullable UUID after, long offset, int size) {
         return jdbc.sql(
                         SELECT
@@ -67,7 +68,7 @@ class JdbcWithdrawalRepository implements WithdrawalRepository {
                 .list();
     }
 
-    @Override
+    /// @param limit the number at which counting stops
     public long count(Filter filter, long limit) {
         var rows = "select from withdrawal " + where(filter) + " limit " + limit;
         return jdbc.sql("select count(*) from (" + rows + ") as counted")
@@ -85,4 +86,8 @@ class JdbcWithdrawalRepository implements WithdrawalRepository {
                 ? where
                 : where + (dispatched ? " and " : " and not ") + DISPATCHED;
     }
+
+    /// @param status the status, or null for all returns awaiting receipt, refunded or not
+    /// @param dispatched whether the order has left the shop, or null for all orders
+    public record Filter(Withdrawal.@Nullable Status status, @Nullable Boolean dispatched) {}
 }

@@ -2,8 +2,9 @@ package com.winemall.order.orders.persistence;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.DisputeRepository;
+import com.winemall.order.orders.OrderChildRepository;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.refunds.OrderDispute;
 import com.winemall.starter.database.jdbc.RecordMapper;
@@ -16,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// The table `dispute`.
+/// Stored disputes. These queries do not lock the orders.
 @Repository
-class JdbcDisputeRepository implements DisputeRepository {
+public class DisputeRepository implements OrderChildRepository<OrderDispute> {
 
     private static final SqlTable<OrderDispute> TABLE =
             SqlTable.of(
@@ -32,7 +33,7 @@ class JdbcDisputeRepository implements DisputeRepository {
 
     private final JdbcClient jdbc;
 
-    JdbcDisputeRepository(JdbcClient jdbc) {
+    DisputeRepository(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 
@@ -49,14 +50,16 @@ class JdbcDisputeRepository implements DisputeRepository {
         TABLE.store(jdbc, rows);
     }
 
-    @Override
+    /// Returns the orders that have an open dispute.
     public Set<OrderId> undecided() {
         return list(null, 0, Integer.MAX_VALUE).stream()
                 .map(OfOrder::orderId)
                 .collect(Collectors.toSet());
     }
 
-    @Override
+    /// Lists disputes, the one with the next deadline first.
+    ///
+    /// @param order the order ID, or null for all open disputes
     public List<OfOrder> list(@Nullable UUID order, long offset, int size) {
         return jdbc
                 .sql(
@@ -78,11 +81,16 @@ offset :offset limit :size
                 .toList();
     }
 
-    @Override
     public long count(@Nullable UUID order) {
         return jdbc.sql("select count(*) from dispute where " + LISTED)
                 .param("order", order)
                 .query(Long.class)
                 .single();
     }
+
+    /// A payment dispute with its order ID.
+    ///
+    /// @param orderId the order ID
+    /// @param dispute the dispute details
+    public record OfOrder(OrderId orderId, @JsonUnwrapped Dispute dispute) {}
 }

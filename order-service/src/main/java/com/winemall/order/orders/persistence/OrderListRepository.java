@@ -5,10 +5,13 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.order.orders.OrderListRepository;
 import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.spreadsheets.DateRange;
+import java.text.Normalizer;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -18,8 +21,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
+/// The orders of all customers, in the order in which they were stored. A client that continues
+/// after the last order it received sees each order exactly once, even while new orders are placed.
 @Repository
-class JdbcOrderListRepository implements OrderListRepository {
+public class OrderListRepository {
 
     /// A text with this many matches is first searched for in the next [#WINDOW] orders of the
     /// list.
@@ -35,11 +40,11 @@ class JdbcOrderListRepository implements OrderListRepository {
 
     private final JdbcClient jdbc;
 
-    JdbcOrderListRepository(JdbcClient jdbc) {
+    OrderListRepository(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 
-    @Override
+    /// @param after the list starts behind this order; null for its start
     public List<Order> page(Search search, @Nullable OrderId after, long offset, int size) {
 
         var range = "number <= :settled" + (after == null ? "" : " and (number, id) > " + AFTER);
@@ -48,7 +53,11 @@ class JdbcOrderListRepository implements OrderListRepository {
         return read(search, range, "order by number, id", values, size);
     }
 
-    @Override
+    /// Returns a page of the list in reverse. A client that reads it this way misses the orders
+    /// that are placed while it reads.
+    ///
+    /// @param after the page starts with the order that was stored before this one; null to start
+    ///   with the newest
     public List<Order> newestFirst(Search search, @Nullable OrderId after, long offset, int size) {
         var range = after == null ? "true" : "(number, id) < " + AFTER;
         return read(
@@ -186,7 +195,7 @@ class JdbcOrderListRepository implements OrderListRepository {
                 .single();
     }
 
-    @Override
+    /// @param max the number of orders at which counting stops
     public long count(Search search, long max) {
         var text = search.text();
         var rows =
@@ -206,7 +215,8 @@ class JdbcOrderListRepository implements OrderListRepository {
                 .single();
     }
 
-    @Override
+    /// Returns the orders that wait in a store under this code. That is usually one order, but
+    /// codes are not unique.
     public List<Order> findByPickupCode(String pickupCode) {
         return jdbc.sql(
                         SELECT
@@ -222,7 +232,9 @@ class JdbcOrderListRepository implements OrderListRepository {
                 .list();
     }
 
-    @Override
+    /// Returns the orders in the order in which they were stored.
+    ///
+    /// @param method the payment method, or null for both offline methods
     public List<Order> withOfflinePayment(
             OpenMoney state, @Nullable PaymentMethod method, long offset, int size) {
         return jdbc.sql(
@@ -236,7 +248,6 @@ class JdbcOrderListRepository implements OrderListRepository {
                 .list();
     }
 
-    @Override
     public long countWithOfflinePayment(OpenMoney state, @Nullable PaymentMethod method) {
         return jdbc.sql("select count(*) from customer_order where " + hasOpenMoney(state, method))
                 .query(Long.class)
@@ -255,7 +266,10 @@ class JdbcOrderListRepository implements OrderListRepository {
                 : isOpen + " and offline_payment ->> 'method' = '" + method + "'";
     }
 
-    @Override
+    /// Returns the orders that were sent under any of these tracking numbers, and have changed
+    /// since a time.
+    ///
+    /// @param numbers the tracking numbers, in upper case without spaces or hyphens
     public List<Order> findByTrackingNumbers(Set<String> numbers, Instant since) {
         return jdbc.sql(
                         SELECT
@@ -270,7 +284,9 @@ class JdbcOrderListRepository implements OrderListRepository {
                 .list();
     }
 
-    @Override
+    /// Returns the orders that match each name. Names that match no order are left out.
+    ///
+    /// @param names the order IDs or their last eight characters, in lower case
     public Map<String, List<OrderId>> findIdsByIdOrNumber(Set<String> names) {
         return jdbc
                 .sql(
@@ -294,5 +310,36 @@ class JdbcOrderListRepository implements OrderListRepository {
                         Collectors.groupingBy(
                                 Map.Entry::getKey,
                                 Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+    }
+
+    /// @param status the status filter, or null for all statuses
+    /// @param text the id of an order or its last eight characters, the id of a customer, a product
+    ///   or a sale, a promo code, a tracking number, or a part of a wine's name; null for all. The
+    ///   numbers of orders and parcels may have any separators, and may stand inside a longer text.
+    /// @param placed the days on which the orders were placed
+    /// @param refunded the filter on [Order#isRefunded], or null for all orders
+    public record Search(
+            @Nullable OrderStatus status,
+            @Nullable String text,
+            DateRange placed,
+            @Nullable Boolean refunded) {
+
+        public Search {
+            text =
+                    text == null || text.isBlank()
+                            ? null
+                            : Normalizer.normalize(text.strip(), Normalizer.Form.NFC)
+                                    .toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /// What is still open about an offline payment.
+    public enum OpenMoney {
+        /// The order is NOTPAYED.
+        AWAITED,
+        /// An entry that had paid the order was withdrawn.
+        MISSING,
+        /// Staff have to repay an overpayment.
+        SURPLUS
     }
 }
