@@ -2,8 +2,8 @@ package com.winemall.order;
 
 import com.winemall.order.orders.core.order.FulfilmentSettings;
 import com.winemall.order.orders.core.order.OrderTimes;
+import com.winemall.order.orders.core.payments.PaymentMode;
 import com.winemall.order.orders.core.payments.PaymentSettings;
-import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.rules.OrderSettings;
 import com.winemall.settings.BackupSettings;
 import com.winemall.settings.CurrentSettings;

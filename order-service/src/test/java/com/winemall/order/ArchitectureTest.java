@@ -28,7 +28,7 @@ import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.order.ProgressBuilder;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OrderBatch;
-import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.sales.SaleChangeService;
 import com.winemall.order.sales.SaleRepository;
 import com.winemall.settings.OfferedMethod;
@@ -84,7 +84,7 @@ class ArchitectureTest {
     private static final List<Set<String>> CORE_LAYERS =
             List.of(
                     Set.of("core"),
-                    Set.of("fulfilment", "pricing", "provider"),
+                    Set.of("fulfilment", "pricing"),
                     Set.of("order"),
                     Set.of("billing", "payments"),
                     Set.of("refunds"),

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
-import com.winemall.order.orders.persistence.PackSizeRepository;
+import com.winemall.order.orders.limits.PackSizeRepository;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;

@@ -1,6 +1,6 @@
 package com.winemall.order;
 
-import com.winemall.order.payments.InMemoryPaymentProvider;
+import com.winemall.order.providers.InMemoryPaymentProvider;
 import com.winemall.order.sales.HeldBeacon;
 import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.order.shop.BottleSizeClient;

@@ -79,7 +79,7 @@ class TableOwnersTest {
                             "admission",
                             "lot",
                             "lottery"),
-                    "payments",
+                    "providers",
                     List.of(
                             "payment_difference",
                             "payment_reconciliation",
@@ -134,8 +134,8 @@ class TableOwnersTest {
                                 Path.of("sales/A.java"),
                                 "sql(\"select 1 from sale join customer_order using (id)\")"))
                 .containsExactly("A.java of sales reads customer_order");
-        assertThat(violations(Path.of("payments/B.java"), "SqlTable.of(\n\"refund\", \"id\""))
-                .containsExactly("B.java of payments writes refund");
+        assertThat(violations(Path.of("providers/B.java"), "SqlTable.of(\n\"refund\", \"id\""))
+                .containsExactly("B.java of providers writes refund");
         assertThat(
                         violations(
                                 Path.of("backoffice/C.java"),

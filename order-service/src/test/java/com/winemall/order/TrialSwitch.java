@@ -1,6 +1,6 @@
 package com.winemall.order;
 
-import com.winemall.order.orders.core.provider.PaymentMode;
+import com.winemall.order.orders.core.payments.PaymentMode;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.TrialMode;
 import java.util.function.Supplier;

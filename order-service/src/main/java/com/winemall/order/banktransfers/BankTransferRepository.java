@@ -11,7 +11,7 @@ import com.winemall.order.banktransfers.BankTransfer.SecondText;
 import com.winemall.order.banktransfers.BankTransfer.State;
 import com.winemall.order.banktransfers.BankTransfer.Upload;
 import com.winemall.order.banktransfers.files.StatementLine;
-import com.winemall.order.orders.persistence.BuyerRepository;
+import com.winemall.order.orders.queries.BuyerRepository;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlTable;
 import com.winemall.starter.jobs.RetentionPolicy;

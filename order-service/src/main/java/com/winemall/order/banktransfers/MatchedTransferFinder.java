@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.MatchedTransferLookup;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.storage.OrderRepository;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

@@ -6,7 +6,7 @@ import com.winemall.order.banktransfers.files.StatementLine;
 import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.refunds.RefundState;
-import com.winemall.order.orders.persistence.RefundRepository;
+import com.winemall.order.orders.refunds.RefundRepository;
 import com.winemall.settings.CurrentSettings;
 import java.time.Clock;
 import java.time.Instant;

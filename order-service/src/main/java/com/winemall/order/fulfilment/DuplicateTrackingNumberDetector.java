@@ -2,7 +2,7 @@ package com.winemall.order.fulfilment;
 
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.persistence.OrderListRepository;
+import com.winemall.order.orders.queries.OrderListRepository;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

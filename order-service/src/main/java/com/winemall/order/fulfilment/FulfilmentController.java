@@ -1,6 +1,6 @@
 package com.winemall.order.fulfilment;
 
-import static com.winemall.order.fulfilment.FulfilmentResponseMapper.orderOrThrow;
+import static com.winemall.order.orders.web.FulfilmentResponseMapper.orderOrThrow;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.CheckoutGroupCommitter;
@@ -37,7 +37,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /// Lets customers choose where an order goes: to a store or to an address. [ShippingController] and
-/// [PickupController] have the steps that staff record afterwards.
+/// `PickupController` have the steps that staff record afterwards.
 @RestController
 class FulfilmentController {
 

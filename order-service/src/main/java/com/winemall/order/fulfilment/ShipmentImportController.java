@@ -9,7 +9,7 @@ import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OrderBatch;
-import com.winemall.order.orders.persistence.OrderListRepository;
+import com.winemall.order.orders.queries.OrderListRepository;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoiceService;

@@ -1,6 +1,6 @@
 package com.winemall.order.fulfilment;
 
-import static com.winemall.order.fulfilment.FulfilmentResponseMapper.orderOrThrow;
+import static com.winemall.order.orders.web.FulfilmentResponseMapper.orderOrThrow;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChangeService;
@@ -8,7 +8,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OrderSettings;
-import com.winemall.order.orders.persistence.OrderListRepository;
+import com.winemall.order.orders.queries.OrderListRepository;
 import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;

@@ -1,4 +1,4 @@
-/// Fulfils paid orders and handles returns: addresses, packing, carriers, pick-up and withdrawals.
+/// Fulfils paid orders: addresses, packing, carriers and pick-up.
 @ApplicationModule(allowedDependencies = {"orders :: *", "orders"})
 @NullMarked
 package com.winemall.order.fulfilment;

@@ -7,7 +7,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.order.invoices.document.Invoice;
 import com.winemall.order.invoices.document.InvoiceRenderer;
-import com.winemall.order.orders.core.provider.PaymentMode;
+import com.winemall.order.orders.core.payments.PaymentMode;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;

@@ -4,7 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.orders.persistence.BuyerRepository;
+import com.winemall.order.orders.queries.BuyerRepository;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import java.time.Duration;

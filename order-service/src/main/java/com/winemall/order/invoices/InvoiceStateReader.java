@@ -3,7 +3,7 @@ package com.winemall.order.invoices;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.backoffice.statement.MoneyMovementRepository;
-import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.settings.Invoicing;
 import com.winemall.settings.ShopSettings;
 import com.winemall.starter.settings.SettingsReadModel;

@@ -4,7 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.provider.PaymentMode;
+import com.winemall.order.orders.core.payments.PaymentMode;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package com.winemall.order.invoices;
 
 import com.winemall.order.invoices.OrderInvoicesAssembler.OrderInvoices;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.starter.web.Caller;

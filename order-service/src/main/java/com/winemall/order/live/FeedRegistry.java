@@ -7,7 +7,7 @@ import com.winemall.order.fulfilment.checkout.CheckoutAssembler;
 import com.winemall.order.orders.OrderChangeListener;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
-import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.storage.OrderRepository;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;

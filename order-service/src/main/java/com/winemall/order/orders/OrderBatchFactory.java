@@ -1,8 +1,9 @@
 package com.winemall.order.orders;
 
+import com.winemall.order.orders.calendar.ShopCalendar;
 import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.order.orders.core.rules.OrderSettings;
-import com.winemall.order.orders.persistence.OrderRepository.Locked;
+import com.winemall.order.orders.storage.OrderRepository.Locked;
 import com.winemall.order.shop.DataLossShippingGate;
 import com.winemall.starter.IdGenerator;
 import java.time.Clock;

@@ -1,5 +1,6 @@
 package com.winemall.order.orders;
 
+import com.winemall.order.orders.calendar.ShopCalendar;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.payments.DuplicatePayment;
 import com.winemall.order.orders.core.payments.PaymentExtension;
@@ -7,8 +8,8 @@ import com.winemall.order.orders.core.refunds.OrderDispute;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.Withdrawal;
 import com.winemall.order.orders.core.rules.OrderBatch;
-import com.winemall.order.orders.persistence.OrderRepository;
-import com.winemall.order.orders.persistence.OrderRepository.Locked;
+import com.winemall.order.orders.storage.OrderRepository;
+import com.winemall.order.orders.storage.OrderRepository.Locked;
 import com.winemall.order.shop.DataLossShippingGate;
 import org.springframework.stereotype.Component;
 

@@ -1,6 +1,7 @@
 package com.winemall.order.orders;
 
-import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.calendar.ShopCalendar;
+import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.starter.jobs.PollingJob;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
-import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.storage.OrderRepository;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -2,7 +2,7 @@ package com.winemall.order.orders;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.reply.ShortageChanged;
-import com.winemall.order.orders.persistence.ShortOrderRepository;
+import com.winemall.order.orders.storage.ShortOrderRepository;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

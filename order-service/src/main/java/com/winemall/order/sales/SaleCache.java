@@ -4,7 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.pool.ItemKey;
-import com.winemall.order.orders.SalePaymentMethodLookup;
+import com.winemall.order.orders.payments.SalePaymentMethodLookup;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.settings.OfferedMethod;

@@ -1,9 +1,9 @@
 package com.winemall.order.sales;
 
-import com.winemall.order.orders.PlaceOrderHandler;
-import com.winemall.order.orders.ShopCalendar;
+import com.winemall.order.orders.calendar.ShopCalendar;
 import com.winemall.order.orders.core.order.OrderTimes;
-import com.winemall.order.orders.persistence.PackSizeRepository;
+import com.winemall.order.orders.limits.PackSizeRepository;
+import com.winemall.order.orders.placement.PlaceOrderHandler;
 import com.winemall.order.sales.core.sale.ReleasePoolService;
 import com.winemall.order.sales.core.sale.SaleContext;
 import com.winemall.settings.CurrentSettings;

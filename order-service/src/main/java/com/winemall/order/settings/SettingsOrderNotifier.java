@@ -3,7 +3,7 @@ package com.winemall.order.settings;
 import com.winemall.contracts.order.TransferAccount;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.fulfilment.StoreId;
-import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.settings.PickupOffer.PickupStore;
 import java.util.List;
 import org.springframework.stereotype.Component;

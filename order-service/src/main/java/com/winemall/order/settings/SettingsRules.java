@@ -1,9 +1,9 @@
 package com.winemall.order.settings;
 
 import com.winemall.order.orders.core.fulfilment.StoreId;
+import com.winemall.order.orders.core.payments.PaymentProvider;
 import com.winemall.order.orders.core.payments.PaymentSettings;
-import com.winemall.order.orders.core.provider.PaymentProvider;
-import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.settings.Branding;
 import com.winemall.settings.DeliveryZone;
 import com.winemall.settings.LegalNotices;

@@ -27,7 +27,7 @@ import com.winemall.order.TestResponse;
 import com.winemall.order.banktransfers.ProwideStatement.Kind;
 import com.winemall.order.banktransfers.ProwideStatement.Transfer;
 import com.winemall.order.orders.MatchedTransferLookup;
-import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.starter.settings.SettingsReadModel;

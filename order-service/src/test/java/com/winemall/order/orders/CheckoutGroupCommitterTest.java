@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.order.orders.CheckoutGroupCommitter.Step;
 import com.winemall.order.orders.core.order.OrderStatus;
-import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
+import com.winemall.order.orders.core.payments.PaymentProvider.Declined;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

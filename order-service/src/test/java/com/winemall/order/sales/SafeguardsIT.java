@@ -13,7 +13,7 @@ import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TestResponse;
-import com.winemall.order.payments.InMemoryPaymentProvider;
+import com.winemall.order.providers.InMemoryPaymentProvider;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.nio.file.Files;

@@ -14,7 +14,7 @@ import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TestResponse;
-import com.winemall.order.payments.stripe.StripeStub;
+import com.winemall.order.providers.stripe.StripeStub;
 import com.winemall.settings.Providers;
 import com.winemall.test.TestClock;
 import java.io.IOException;

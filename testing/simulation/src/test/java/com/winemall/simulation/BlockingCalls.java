@@ -1,8 +1,8 @@
 package com.winemall.simulation;
 
-import com.winemall.order.orders.core.provider.Charge;
-import com.winemall.order.orders.core.provider.PaymentProvider;
-import com.winemall.order.orders.core.provider.PaymentToken;
+import com.winemall.order.orders.core.payments.Charge;
+import com.winemall.order.orders.core.payments.PaymentProvider;
+import com.winemall.order.orders.core.payments.PaymentToken;
 import com.winemall.simulation.SimulatedProvider.Card;
 import java.net.URI;
 import java.time.Duration;

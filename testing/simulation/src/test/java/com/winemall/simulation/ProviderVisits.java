@@ -6,7 +6,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.order.GracePeriod;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
-import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.payments.PaymentProvider.Unknown;
 import com.winemall.product.stock.core.Hold.State;
 import java.time.Instant;
 import java.util.HashMap;

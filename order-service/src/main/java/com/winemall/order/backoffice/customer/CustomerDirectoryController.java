@@ -1,9 +1,9 @@
 package com.winemall.order.backoffice.customer;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.orders.persistence.BuyerRepository;
-import com.winemall.order.orders.persistence.BuyerRepository.Buyer;
-import com.winemall.order.orders.persistence.BuyerRepository.Ranking;
+import com.winemall.order.orders.queries.BuyerRepository;
+import com.winemall.order.orders.queries.BuyerRepository.Buyer;
+import com.winemall.order.orders.queries.BuyerRepository.Ranking;
 import com.winemall.order.shop.UserDirectoryClient;
 import com.winemall.starter.clients.api.DirectoryApi.Only;
 import com.winemall.starter.web.PageOf;

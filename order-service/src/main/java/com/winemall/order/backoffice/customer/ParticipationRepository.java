@@ -10,7 +10,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.backoffice.customer.Participation.Attempt;
 import com.winemall.order.backoffice.customer.Participation.OfferedShare;
-import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Clock;

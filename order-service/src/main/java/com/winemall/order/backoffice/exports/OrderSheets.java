@@ -45,7 +45,7 @@ import com.winemall.order.backoffice.workbooks.StaffWorkbook;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.pricing.LineItem;
-import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.storage.OrderRepository;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;

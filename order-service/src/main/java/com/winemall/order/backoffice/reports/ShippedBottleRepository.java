@@ -4,7 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
-import com.winemall.order.orders.core.provider.PaymentMode;
+import com.winemall.order.orders.core.payments.PaymentMode;
 import com.winemall.spreadsheets.DateRange;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.List;

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 import com.winemall.order.orders.OrderChildRepository;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.billing.DepartedUnits;
-import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.starter.clients.api.DepartureLookupApi;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;

@@ -2,9 +2,9 @@ package com.winemall.order.fulfilment.address;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.fulfilment.address.AddressSearch.SearchResult;
-import com.winemall.order.orders.SavedChoices.RecentAddress;
 import com.winemall.order.orders.core.rules.OrderSettings;
-import com.winemall.order.orders.persistence.SavedChoicesRepository;
+import com.winemall.order.orders.queries.SavedChoices.RecentAddress;
+import com.winemall.order.orders.queries.SavedChoicesRepository;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;

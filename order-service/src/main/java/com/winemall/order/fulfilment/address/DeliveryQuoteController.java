@@ -3,7 +3,7 @@ package com.winemall.order.fulfilment.address;
 import com.winemall.contracts.Bottles;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.rules.OrderSettings;
-import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.NewFulfilment;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.starter.web.Caller;

@@ -1,8 +1,8 @@
 package com.winemall.order.fulfilment.checkout;
 
-import com.winemall.order.orders.SavedChoices;
-import com.winemall.order.orders.persistence.OrderRepository;
-import com.winemall.order.orders.persistence.SavedChoicesRepository;
+import com.winemall.order.orders.queries.SavedChoices;
+import com.winemall.order.orders.queries.SavedChoicesRepository;
+import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;

@@ -2,8 +2,8 @@ package com.winemall.order.fulfilment.checkout;
 
 import com.winemall.order.fulfilment.address.AddressRules;
 import com.winemall.order.fulfilment.address.DeliveryQuote;
-import com.winemall.order.orders.SavedChoices;
-import com.winemall.order.orders.web.OrderPaymentMethod;
+import com.winemall.order.orders.payments.OrderPaymentMethod;
+import com.winemall.order.orders.queries.SavedChoices;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;
-import com.winemall.order.orders.BlockedMailboxLookup;
+import com.winemall.order.orders.placement.BlockedMailboxLookup;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

@@ -2,9 +2,8 @@ package com.winemall.order.orders.accounts;
 
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.firstcome.admission.AccountDeletionJob;
-import com.winemall.order.orders.FormerCustomerListener;
 import com.winemall.order.orders.limits.RaisedLimitRepository;
-import com.winemall.order.orders.persistence.BuyerRepository;
+import com.winemall.order.orders.queries.BuyerRepository;
 import com.winemall.starter.database.PersonalDataEraser;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

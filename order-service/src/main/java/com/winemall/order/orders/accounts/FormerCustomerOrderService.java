@@ -7,7 +7,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.changes.OrderNoteRepository;
 import com.winemall.order.orders.core.rules.LockedOrder;
-import com.winemall.order.orders.persistence.BuyerRepository;
+import com.winemall.order.orders.queries.BuyerRepository;
 import com.winemall.settings.RetentionPeriods;
 import java.time.Clock;
 import java.util.List;

@@ -17,7 +17,7 @@ import org.springframework.stereotype.Repository;
 
 /// The table `order_adjustment`.
 @Repository
-class AdjustmentRepository implements OrderChildRepository<Adjustment> {
+public class AdjustmentRepository implements OrderChildRepository<Adjustment> {
 
     private static final SqlTable<Adjustment> TABLE =
             SqlTable.of(

@@ -1,13 +1,12 @@
 package com.winemall.order.orders.adjustment;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.CancelOrderHandler;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.billing.AdjustOrder.Outcome;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.rules.CancellationOutcome;
-import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;

@@ -6,7 +6,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.ReplacementRules.Outcome;
-import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.order.shop.StockClient;

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param productId the product ID
 /// @param quantity the number of units (bottles or cases)
-record RequestedLine(
+public record RequestedLine(
         @NotNull UUID productId, @Min(1) @Max(RequestedLine.QUANTITY_MAX) int quantity) {
 
     static final int QUANTITY_MAX = 999;
 
-    static List<OrderLine> toOrderLines(@Nullable List<RequestedLine> lines) {
+    public static List<OrderLine> toOrderLines(@Nullable List<RequestedLine> lines) {
         return lines == null
                 ? List.of()
                 : lines.stream()

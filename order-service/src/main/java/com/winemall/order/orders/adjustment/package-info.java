@@ -1,6 +1,7 @@
-/// Parts of orders that are cancelled, refunded or replaced while the rest of the order stays
-/// active.
+/// Cancels orders or some of their lines, quotes what that refunds, and sends replacements.
+@NamedInterface("adjustment")
 @NullMarked
 package com.winemall.order.orders.adjustment;
 
 import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.NamedInterface;

@@ -2,14 +2,14 @@ package com.winemall.order.orders.changes;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChildRepository;
-import com.winemall.order.orders.adjustment.RefundView;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.refunds.Refund;
-import com.winemall.order.orders.persistence.OrderRepository;
-import com.winemall.order.orders.persistence.PaymentRepository;
-import com.winemall.order.orders.persistence.RefundRepository;
+import com.winemall.order.orders.payments.PaymentRepository;
+import com.winemall.order.orders.refunds.RefundRepository;
+import com.winemall.order.orders.refunds.RefundView;
+import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.CellarHandoff;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.starter.database.dataloss.DataLossService;

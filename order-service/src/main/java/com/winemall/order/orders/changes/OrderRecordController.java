@@ -3,7 +3,7 @@ package com.winemall.order.orders.changes;
 import com.winemall.contracts.CancelReason;
 import com.winemall.order.orders.OrderChildRepository;
 import com.winemall.order.orders.core.billing.Adjustment;
-import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;

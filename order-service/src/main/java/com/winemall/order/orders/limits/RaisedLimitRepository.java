@@ -1,7 +1,6 @@
 package com.winemall.order.orders.limits;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.orders.persistence.UnpaidOrderRepository;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;

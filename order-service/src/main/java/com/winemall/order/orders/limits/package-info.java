@@ -1,5 +1,7 @@
-/// Stores the limits of unpaid bottles that the merchant has raised for single customers.
+/// Limits the bottles that a customer or a network may hold without paying.
+@NamedInterface("limits")
 @NullMarked
 package com.winemall.order.orders.limits;
 
 import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.NamedInterface;

@@ -2,7 +2,7 @@ package com.winemall.order.orders.web;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.starter.web.Caller;
 import java.util.UUID;
 

@@ -9,7 +9,7 @@ import org.springframework.stereotype.Component;
 
 /// Identifies the caller by the access token of the request.
 @Component
-class TokenSeparationOfDuties implements SeparationOfDuties {
+public class TokenSeparationOfDuties implements SeparationOfDuties {
 
     @Override
     public boolean barsCallerFrom(CustomerId customer) {

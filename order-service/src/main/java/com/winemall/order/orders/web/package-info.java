@@ -1,4 +1,4 @@
-/// The HTTP API of orders. The controllers of other modules use its views and problems.
+/// The views, problems and access checks that all controllers of orders share.
 @NamedInterface("web")
 @NullMarked
 package com.winemall.order.orders.web;

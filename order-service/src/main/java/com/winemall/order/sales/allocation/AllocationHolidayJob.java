@@ -1,6 +1,6 @@
 package com.winemall.order.sales.allocation;
 
-import com.winemall.order.orders.ShopCalendar;
+import com.winemall.order.orders.calendar.ShopCalendar;
 import com.winemall.order.sales.SaleChangeService;
 import com.winemall.order.sales.SaleRepository;
 import com.winemall.starter.jobs.PollingJob;

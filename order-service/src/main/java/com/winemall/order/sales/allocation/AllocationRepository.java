@@ -6,7 +6,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.core.order.OrderStatus;
-import com.winemall.order.orders.persistence.BuyerRepository;
+import com.winemall.order.orders.queries.BuyerRepository;
 import com.winemall.order.sales.core.allocation.AllocationLogEntry;
 import com.winemall.order.sales.core.allocation.AllocationOrder;
 import com.winemall.order.sales.core.allocation.Share;

@@ -1,6 +1,6 @@
 package com.winemall.order.sales.allocation;
 
-import com.winemall.order.orders.persistence.BuyerRepository.Buyer;
+import com.winemall.order.orders.queries.BuyerRepository.Buyer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;

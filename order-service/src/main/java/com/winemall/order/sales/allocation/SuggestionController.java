@@ -1,6 +1,6 @@
 package com.winemall.order.sales.allocation;
 
-import com.winemall.order.orders.persistence.BuyerRepository;
+import com.winemall.order.orders.queries.BuyerRepository;
 import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.web.SaleFinder;

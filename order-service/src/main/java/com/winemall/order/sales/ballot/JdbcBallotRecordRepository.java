@@ -7,7 +7,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.postgres.LotteryRepository;
-import com.winemall.order.orders.persistence.BuyerRepository;
+import com.winemall.order.orders.queries.BuyerRepository;
 import com.winemall.order.sales.core.ballot.Ballot;
 import com.winemall.order.sales.core.ballot.BallotEntry;
 import com.winemall.order.sales.core.ballot.BallotFileKind;

@@ -1,7 +1,7 @@
 package com.winemall.order.sales.management;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.order.orders.web.PaymentMethodForm;
+import com.winemall.order.orders.payments.PaymentMethodForm;
 import com.winemall.order.sales.core.sale.Beacon;
 import com.winemall.order.sales.core.sale.Leftover;
 import com.winemall.order.sales.core.sale.Offer;

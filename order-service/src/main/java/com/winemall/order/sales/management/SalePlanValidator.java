@@ -1,6 +1,6 @@
 package com.winemall.order.sales.management;
 
-import com.winemall.order.orders.persistence.PackSizeRepository;
+import com.winemall.order.orders.limits.PackSizeRepository;
 import com.winemall.order.sales.core.sale.Beacon;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.SaleKind;

@@ -6,7 +6,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.orders.persistence.BuyerRepository;
+import com.winemall.order.orders.queries.BuyerRepository;
 import com.winemall.order.sales.core.allocation.AllocationRequest;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlTable;

@@ -11,7 +11,7 @@ import com.winemall.order.orders.OrderRecoveryService;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.orders.core.order.OrderTimes;
-import com.winemall.order.orders.persistence.BuyerRepository;
+import com.winemall.order.orders.queries.BuyerRepository;
 import com.winemall.order.sales.SaleCache;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Messages;

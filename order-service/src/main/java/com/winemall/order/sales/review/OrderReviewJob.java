@@ -2,9 +2,9 @@ package com.winemall.order.sales.review;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChangeService;
+import com.winemall.order.orders.core.payments.PaymentProvider;
+import com.winemall.order.orders.core.payments.PaymentProvider.CardFound;
 import com.winemall.order.orders.core.payments.PaymentSteps;
-import com.winemall.order.orders.core.provider.PaymentProvider;
-import com.winemall.order.orders.core.provider.PaymentProvider.CardFound;
 import com.winemall.starter.jobs.LeasedJob;
 import java.time.Clock;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.Comparator;
 import java.util.List;

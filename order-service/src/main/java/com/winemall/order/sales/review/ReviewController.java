@@ -6,7 +6,7 @@ import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
-import com.winemall.order.orders.persistence.OrderRepository;
+import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.sales.web.SaleFinder;
 import com.winemall.order.shop.UserClient;

@@ -3,7 +3,7 @@ package com.winemall.order.settings.forms;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.order.orders.web.PaymentMethodForm;
+import com.winemall.order.orders.payments.PaymentMethodForm;
 import com.winemall.settings.AgeRule;
 import com.winemall.settings.BankAccount;
 import com.winemall.settings.Branding;

@@ -6,7 +6,7 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.backoffice.statement.MoneyMovementRepository;
 import com.winemall.order.backoffice.statement.MoneyMovementRepository.Sales;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
-import com.winemall.order.orders.core.provider.PaymentMode;
+import com.winemall.order.orders.core.payments.PaymentMode;
 import com.winemall.settings.CurrentSettings;
 import java.time.Clock;
 import java.time.Instant;

@@ -6,7 +6,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.order.OrderServiceTest;
-import com.winemall.order.orders.persistence.BuyerRepository;
+import com.winemall.order.orders.queries.BuyerRepository;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;

@@ -17,7 +17,7 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TestResponse;
 import com.winemall.order.orders.core.order.OrderTimes;
-import com.winemall.order.payments.InMemoryPaymentProvider;
+import com.winemall.order.providers.InMemoryPaymentProvider;
 import com.winemall.test.TestClock;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;

@@ -3,7 +3,7 @@ package com.winemall.order.sales.allocation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.orders.persistence.BuyerRepository;
+import com.winemall.order.orders.queries.BuyerRepository;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;

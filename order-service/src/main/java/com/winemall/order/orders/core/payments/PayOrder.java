@@ -3,7 +3,6 @@ package com.winemall.order.orders.core.payments;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.core.provider.PaymentToken;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,5 @@
-/// A payment, its deadline extensions, and the provider requests that advance it (ADR 14).
-@NamedInterface("payments")
+/// A payment, its deadline extensions, and the port to the provider that advances it (ADR 14).
+@NamedInterface("core.payments")
 @NullMarked
 package com.winemall.order.orders.core.payments;
 

@@ -1,8 +1,8 @@
 package com.winemall.order.orders.core.refunds;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
-import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.payments.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,5 @@
 /// Refunds, disputes and chargebacks (ADR 41), and returns (withdrawals, in consumer law).
-@NamedInterface("refunds")
+@NamedInterface("core.refunds")
 @NullMarked
 package com.winemall.order.orders.core.refunds;
 

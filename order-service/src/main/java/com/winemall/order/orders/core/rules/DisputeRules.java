@@ -2,8 +2,8 @@ package com.winemall.order.orders.core.rules;
 
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
-import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.payments.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.refunds.OrderDispute;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundState;

@@ -2,8 +2,8 @@ package com.winemall.order.orders.core.rules;
 
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.payments.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.payments.PaymentStatus;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundState;
 import com.winemall.order.orders.core.refunds.ReturnedMoney.Kind;

@@ -13,7 +13,7 @@ import com.winemall.contracts.WineSelection;
 import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
-import com.winemall.order.orders.core.provider.PaymentProvider;
+import com.winemall.order.orders.core.payments.PaymentProvider;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

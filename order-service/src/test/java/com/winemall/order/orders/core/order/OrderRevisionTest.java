@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.winemall.contracts.order.OrderEvent;
-import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
-import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.payments.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

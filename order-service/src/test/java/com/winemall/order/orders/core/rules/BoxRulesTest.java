@@ -23,7 +23,7 @@ import com.winemall.order.orders.core.order.Checkout;
 import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
-import com.winemall.order.orders.core.provider.PaymentProvider;
+import com.winemall.order.orders.core.payments.PaymentProvider;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import java.time.Duration;

@@ -19,7 +19,7 @@ import com.winemall.order.orders.core.fulfilment.ClosedDays;
 import com.winemall.order.orders.core.fulfilment.ClosedDays.Period;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
-import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.rules.ExtensionRules.Outcome;
 import java.time.Duration;
 import java.time.Instant;

@@ -14,7 +14,7 @@ import com.winemall.contracts.reply.ExtensionReply;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.order.orders.core.StoredOrder;
-import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
+import com.winemall.order.orders.core.payments.PaymentProvider.Declined;
 import com.winemall.order.orders.core.rules.ExtensionRules.Outcome;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

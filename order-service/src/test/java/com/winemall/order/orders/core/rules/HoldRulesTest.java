@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
-import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

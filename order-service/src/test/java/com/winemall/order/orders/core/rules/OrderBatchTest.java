@@ -14,8 +14,8 @@ import com.winemall.contracts.order.OrderEvent.OrderUpdated;
 import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.order.orders.core.StoredOrder;
-import com.winemall.order.orders.core.provider.PaymentProvider;
-import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
+import com.winemall.order.orders.core.payments.PaymentProvider;
+import com.winemall.order.orders.core.payments.PaymentProvider.Captured;
 import org.junit.jupiter.api.Test;
 
 class OrderBatchTest {

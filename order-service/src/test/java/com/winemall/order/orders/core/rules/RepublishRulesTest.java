@@ -14,7 +14,7 @@ import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.order.orders.core.StoredOrder;
-import com.winemall.order.orders.core.provider.PaymentProvider;
+import com.winemall.order.orders.core.payments.PaymentProvider;
 import com.winemall.order.orders.core.rules.RepublishRules.Republished;
 import java.util.List;
 import java.util.UUID;

@@ -1,8 +1,0 @@
-package com.winemall.order.orders;
-
-/// Finds the mailboxes of blocked accounts (ADR 113).
-public interface BlockedMailboxLookup {
-
-    /// @param mailboxHash the keyed hash of a mailbox
-    boolean isMailboxBlocked(String mailboxHash);
-}

@@ -1,4 +1,0 @@
-@NullMarked
-package com.winemall.order.orders.persistence;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Payments by Stripe, for shops outside Korea.
-@NullMarked
-package com.winemall.order.payments.stripe;
-
-import org.jspecify.annotations.NullMarked;

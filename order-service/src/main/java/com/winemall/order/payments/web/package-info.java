@@ -1,4 +1,0 @@
-@NullMarked
-package com.winemall.order.payments.web;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/// Payments by Stripe, for shops outside Korea.
+@NullMarked
+package com.winemall.order.providers.stripe;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,167 @@
+package com.winemall.order.orders.limits;
+
+import static com.winemall.order.Concurrently.atOnce;
+import static com.winemall.order.Shop.ALMAVIVA;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.product.ProductEvent;
+import com.winemall.contracts.topic.Topics;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
+import com.winemall.order.TestResponse;
+import com.winemall.order.sales.InMemoryUserClient;
+import com.winemall.test.TestClock;
+import com.winemall.test.TestTopic;
+import java.time.Duration;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// The limits of [OrderServiceTest]: 1,000 bottles, and 400 orders that end unpaid.
+@OrderServiceTest
+class UnpaidOrdersIT {
+
+    private final JdbcClient jdbc;
+    @AutoClose private final Shop shop;
+
+    UnpaidOrdersIT(JdbcClient jdbc, @LocalServerPort int port) {
+        this.jdbc = jdbc;
+        this.shop = new Shop(port);
+    }
+
+    @Test
+    void of_many_orders_at_once_only_the_limit_is_accepted() {
+        var responses = atOnce(30, _ -> order(100));
+
+        assertThat(responses.stream().filter(it -> it.status() == 202)).hasSize(10);
+        assertThat(responses.stream().filter(it -> it.status() != 202))
+                .allMatch(it -> it.code().equals("UNPAID_LIMIT_REACHED"))
+                .allMatch(it -> it.number("limit") == 1000);
+    }
+
+    @Test
+    void a_cancelled_order_makes_room_for_another_one() {
+        var first = order(999).orderId();
+        order(2).expect(409);
+        order(1).expect(202);
+        shop.accept(first);
+
+        shop.customer.post(first, "cancellation").expect(202);
+
+        order(2).expect(202);
+    }
+
+    @Test
+    void a_customer_whose_orders_end_unpaid_has_to_wait() {
+        letLapse(399);
+        order(1).expect(202);
+        letLapse(1);
+
+        var rejected = order(1);
+
+        rejected.assertProblem(409, "ORDERING_PAUSED");
+        TestClock.RUNNING.advance(Duration.ofHours(1));
+        order(1).expect(202);
+    }
+
+    @Test
+    void staff_exceed_the_limit_and_the_merchant_raises_it_for_one_customer(
+            @Autowired InMemoryUserClient users) {
+        var user = users.add("Kim", true);
+        var kim = shop.as(user.id());
+        var limit = "/api/customers/" + user.id() + "/unpaid-limit";
+        var support = shop.newStaff("SUPPORT");
+        kim.order(ALMAVIVA, 999).expect(202);
+        kim.order(ALMAVIVA, 100).assertProblem(409, "UNPAID_LIMIT_REACHED");
+
+        support.post(
+                        "/api/customers/" + user.id() + "/orders",
+                        Shop.linesOf(new OrderLine(ALMAVIVA, 100)))
+                .expect(202);
+
+        support.put(limit, "{\"bottlesMax\":1200}").expect(403);
+        shop.admin.put(limit, "{\"bottlesMax\":1000}").expect(400);
+        shop.admin.put(limit, "{\"bottlesMax\":1200}").expect(200);
+        assertThat(support.get(limit).number("/raised/bottlesMax")).isEqualTo(1200);
+        kim.order(ALMAVIVA, 100).expect(202);
+        assertThat(kim.order(ALMAVIVA, 2).expect(409).number("limit")).isEqualTo(1200);
+
+        shop.admin.delete(limit).expect(204);
+        assertThat(kim.order(ALMAVIVA, 1).expect(409).number("limit")).isEqualTo(1000);
+    }
+
+    @Test
+    void cases_count_with_their_bottles_in_the_limit_and_in_the_export(
+            @Autowired PackSizeRepository sizes) {
+        var wine = new ProductId(UUID.randomUUID());
+        try (TestTopic<ProductEvent> products = TestTopic.open(Topics.PRODUCT_EVENTS)) {
+            products.send(new ProductEvent.PackSizeChanged(wine, 2, 6));
+            products.send(new ProductEvent.PackSizeChanged(wine, 1, 12));
+        }
+        await().until(() -> sizes.of(wine) == 6);
+
+        shop.customer.order(wine, 167).assertProblem(409, "UNPAID_LIMIT_REACHED");
+        var order = shop.customer.order(wine, 166).expect(202).orderId();
+        assertThat(shop.customer.order(wine, 1).expect(409).number("unpaid")).isEqualTo(996);
+
+        shop.saga.accept(
+                order, new PricedLine(wine, LocalizedText.of("Margaux"), 600, 166, 6), Shop.WINDOW);
+        shop.customer.awaitStatus(order, "NOTPAYED");
+        assertThat(shop.get(order).number("/lines/0/packSize")).isEqualTo(6);
+        assertThat(
+                        shop.admin
+                                .with("Accept", "text/csv")
+                                .get("/api/orders?scope=all&q=" + order)
+                                .content())
+                .containsPattern("166 × Margaux\"?,\"?996");
+    }
+
+    @Test
+    void an_item_of_goods_counts_as_one_bottle(@Autowired PackSizeRepository sizes) {
+        var giftBox = new ProductId(UUID.randomUUID());
+        try (TestTopic<ProductEvent> products = TestTopic.open(Topics.PRODUCT_EVENTS)) {
+            products.send(new ProductEvent.PackSizeChanged(giftBox, 1, 0));
+        }
+        await().until(() -> sizes.isGoods(giftBox));
+        var wine = new OrderLine(ALMAVIVA, 2);
+
+        shop.customer
+                .post("/api/orders", Shop.linesOf(wine, new OrderLine(giftBox, 999)))
+                .assertProblem(409, "UNPAID_LIMIT_REACHED");
+        shop.customer
+                .post("/api/orders", Shop.linesOf(wine, new OrderLine(giftBox, 998)))
+                .expect(202);
+
+        assertThat(order(1).expect(409).number("unpaid")).isEqualTo(1000);
+    }
+
+    private TestResponse order(int bottles) {
+        return shop.customer.order(ALMAVIVA, bottles);
+    }
+
+    private void letLapse(int orders) {
+        jdbc.sql(
+                        """
+                        insert into customer_order (
+                            id, customer_id, status, reason, lines, when_out_of_stock, wait_until,
+                            version, placed_at, updated_at,
+                            delivery_rate, withdrawal_days)
+                        select gen_random_uuid(), :customer, 'TIMEOUT', 'PAYMENT_TIMEOUT', '[]',
+                               'CANCEL', :now, 3, :now, :now, '{"prices":[{"cost":0}]}', 7
+                        from generate_series(1, :orders)
+                        """)
+                .param("customer", shop.customer.id().value())
+                .param("orders", orders)
+                .param("now", utc(TestClock.now()))
+                .update();
+    }
+}
