@@ -65,7 +65,9 @@ updates:
         update-types: [minor, patch]
 
   - package-ecosystem: github-actions
-    directory: /
+    directories:
+      - /
+      - /.github/actions/toolchain
     schedule:
       interval: weekly
     cooldown:

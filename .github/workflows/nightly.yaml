@@ -38,11 +38,7 @@ jobs:
           persist-credentials: false
           # The parts "update" and "containers" build the previous release from the history.
           fetch-depth: 0
-      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
-        with:
-          distribution: temurin
-          java-version: "25"
-          cache: maven
+      - uses: ./.github/actions/toolchain
       - run: .ci/full --exhaustive ${{ matrix.part }}
       - if: failure()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
@@ -62,11 +58,7 @@ jobs:
         with:
           persist-credentials: false
           fetch-depth: 0
-      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
-        with:
-          distribution: temurin
-          java-version: "25"
-          cache: maven
+      - uses: ./.github/actions/toolchain
       - run: kind create cluster --kubeconfig "$RUNNER_TEMP/kubeconfig" --wait 5m
       - name: Build the images of both versions, and load them into the node
         shell: bash

@@ -1,4 +1,4 @@
-// Checks a ballot from its published files, as admission-log.md describes it. It needs Node.js 20,
+// Checks a ballot from its published files, as admission-log.md describes it. It needs Node.js 26,
 // a copy of this repository and no network. The ballot's page makes the same checks.
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";

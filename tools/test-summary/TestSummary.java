@@ -13,17 +13,13 @@ import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
-/**
- * Reads the Surefire and Failsafe reports. The root pom runs it as an Ant task to end {@code mvn
- * verify} with a summary, and {@code .ci/maven.sh} runs {@link #main}.
- *
- * <p>It runs inside Maven, so it is limited to Java 17.
- */
+/// Reads the Surefire and Failsafe reports. The root pom runs it as an Ant task to end `mvn verify`
+/// with a summary, and `.ci/maven.sh` runs [#main].
 public final class TestSummary {
 
     private static final String JOURNEYS = "com.winemall.shop.journeys.";
 
-    /** The system property that EmbeddedBackends sets. Reports include all system properties. */
+    /// The system property that EmbeddedBackends sets. Reports include all system properties.
     private static final String REDIS_VERSION = "embedded.redis.version";
 
     private static final int REASON_LENGTH_MAX = 300;
@@ -34,7 +30,7 @@ public final class TestSummary {
     private File root = new File(".");
     private String tags = "";
 
-    /** Prints each test under a directory: passed, flaky, failed or skipped, its name, and why. */
+    /// Prints each test under a directory: passed, flaky, failed or skipped, its name, and why.
     public static void main(String[] arguments) {
         var reports = new TestSummary();
         reports.readDirectory(new File(arguments[0]), 0);
@@ -45,15 +41,13 @@ public final class TestSummary {
         this.root = root;
     }
 
-    /** Sets the JUnit tag expression that selects the tests. */
+    /// Sets the JUnit tag expression that selects the tests.
     public void setTags(String tags) {
         this.tags = tags;
     }
 
-    /**
-     * Ant calls this before any module is built. Only a shutdown hook can print after Maven's own
-     * summary, and after a failed module, without a separately published Maven extension.
-     */
+    /// Ant calls this before any module is built. Only a shutdown hook can print after Maven's own
+    /// summary, and after a failed module, without a separately published Maven extension.
     public void execute() {
         long began = System.currentTimeMillis();
         Runnable print =
@@ -126,12 +120,10 @@ public final class TestSummary {
         List<String> lines = new ArrayList<>();
         if (tags.contains("!slow")) {
             lines.add("slow tests and the services' integration tests: mvn verify -Pslow");
+            lines.add("format check, Error Prone and NullAway: .ci/run");
         }
         if (tags.contains("!nightly")) {
             lines.add("nightly tests: .ci/full");
-        }
-        if (Runtime.version().feature() < 21) {
-            lines.add("format check, Error Prone and NullAway: run Maven on JDK 21 or newer");
         }
         return lines;
     }
@@ -143,7 +135,7 @@ public final class TestSummary {
         }
     }
 
-    /** Reads the reports written since a time, in milliseconds since the epoch. */
+    /// Reads the reports written since a time, in milliseconds since the epoch.
     private void readDirectory(File directory, long since) {
         var files = directory.listFiles();
         for (var file : new TreeSet<>(files == null ? List.<File>of() : List.of(files))) {
@@ -204,7 +196,7 @@ public final class TestSummary {
         }
     }
 
-    /** A failed assumption may have only a stack trace instead of a message. */
+    /// A failed assumption may have only a stack trace instead of a message.
     private static String skipReason(XMLStreamReader xml) throws XMLStreamException {
         var message = attribute(xml, "message");
         var text = message.isEmpty() ? xml.getElementText().strip() : message;
@@ -215,7 +207,7 @@ public final class TestSummary {
     }
 
     private void setOutcome(String outcome, String reason) {
-        var test = tests.remove(tests.size() - 1);
+        var test = tests.removeLast();
         tests.add(new Test(outcome, test.type, test.name, oneLine(reason)));
     }
 
@@ -230,7 +222,7 @@ public final class TestSummary {
                 .strip();
     }
 
-    /** One test, or a whole class if the name is empty. */
+    /// One test, or a whole class if the name is empty.
     private record Test(String outcome, String type, String name, String reason) {
 
         String simpleType() {

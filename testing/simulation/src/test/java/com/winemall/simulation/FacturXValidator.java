@@ -37,7 +37,7 @@ final class FacturXValidator {
         var report = validator.validate(file, name);
 
         List<String> complaints = new ArrayList<>();
-        // Mustang 2.25.0's wasCompletelyValid() ignores the PDF, so only the report is complete.
+        // Mustang 2.26.0's wasCompletelyValid() ignores the PDF, so only the report is complete.
         if (!validator.wasCompletelyValid() || report.contains("status=\"invalid\"")) {
             complaints.add(report);
         }

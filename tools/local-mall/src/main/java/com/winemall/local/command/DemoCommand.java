@@ -248,7 +248,7 @@ public final class DemoCommand implements Callable<Integer> {
     int ballot() throws InterruptedException, IOException, SQLException {
         if (!VerifyBallotScript.canRun()) {
             throw new CommandFailedException(
-                    "The ballot verifier requires Node.js 20 or newer. Install it first.");
+                    "The ballot verifier requires Node.js 26 or newer. Install it first.");
         }
         var context = Context.current();
         var instances = context.components().instances("order-service");
