@@ -84,6 +84,7 @@ class TestSummaryTest {
                           Flaky     PayingIT#refunds
                           Skipped   2 in StockTest: Install npm
                           Not run   slow tests and the services' integration tests: mvn verify -Pslow
+                                    format check, Error Prone and NullAway: .ci/run
                                     nightly tests: .ci/full
                         """);
     }

@@ -287,12 +287,12 @@ class PayingIT extends Journey {
         assertThat(merchant.stockOf(wine)).isEqualTo(available(7));
     }
 
-    /// Returns the wine's takings in the report of the last week, if it has a row there.
+    /// Returns the wine's takings in the report of the last month, if it has a row there.
     private List<Long> sold(Wine wine) {
         var today = LocalDate.ofInstant(shop.now(), ZoneOffset.UTC);
         return merchant.read(
                         "/api/reports/sales?limit=1000&from=%s&until=%s"
-                                .formatted(today.minusDays(7), today.plusDays(1)))
+                                .formatted(today.minusDays(30), today.plusDays(1)))
                 .path("wines")
                 .valueStream()
                 .filter(it -> it.path("productId").asString().equals(wine.id()))
