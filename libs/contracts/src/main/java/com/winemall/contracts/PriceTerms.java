@@ -1,4 +1,5 @@
 package com.winemall.contracts;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.math.BigInteger;
@@ -24,11 +25,12 @@ import org.jspecify.annotations.Nullable;
 /// @param promoCode the terms of the redeemed promo code; absent if the order has none, or if each
 ///   unit keeps its share of the code's discount
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record PriceTerms(
         List<Wine> wines,
         List<Rule> rules,
         List<MixedCase> cases,
-        @Nullable PromoCodeTerms promoCode) {
+        @Nullable PromoCodeTerms promoCode) implements PriceTermsBuilder.With {
 
     public static final PriceTerms NONE = new PriceTerms(List.of(), List.of(), List.of());
 
@@ -44,7 +46,7 @@ public record PriceTerms(
     }
 
     public PriceTerms with(PromoCodeTerms redeemed) {
-        return new PriceTerms(wines, rules, cases, redeemed);
+        return withPromoCode(redeemed);
     }
 
     /// Returns whether there is an automatic discount or a mixed case.
@@ -150,7 +152,7 @@ public record PriceTerms(
     /// Returns these terms for another order: with only the mixed cases that the units fill, and
     /// without the promo code.
     public PriceTerms withCompleteCasesIn(Map<ProductId, Integer> units) {
-        return new PriceTerms(wines, rules, completeCasesIn(units), promoCode);
+        return withCases(completeCasesIn(units));
     }
 
     /// Returns the bottles of these singles that count towards a rule's minimum.
@@ -216,8 +218,9 @@ public record PriceTerms(
     /// @param price the price of one case
     /// @param quantity the number of cases ordered
     /// @param parts the units of each wine in one case
+    @RecordBuilder
     public record MixedCase(
-            UUID id, LocalizedText name, long price, int quantity, List<Part> parts) {
+            UUID id, LocalizedText name, long price, int quantity, List<Part> parts) implements PriceTermsMixedCaseBuilder.With {
 
         public MixedCase {
             parts = List.copyOf(parts);
@@ -228,7 +231,7 @@ public record PriceTerms(
                     parts.stream()
                             .mapToInt(it -> units.getOrDefault(it.productId(), 0) / it.quantity())
                             .reduce(quantity, Math::min);
-            return new MixedCase(id, name, price, complete, parts);
+            return withQuantity(complete);
         }
 
         /// Returns the units of a wine in all of these cases.

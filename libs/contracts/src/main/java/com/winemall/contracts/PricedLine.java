@@ -1,4 +1,5 @@
 package com.winemall.contracts;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
@@ -8,20 +9,17 @@ import org.jspecify.annotations.Nullable;
 /// @param unitPrice the unit price in minor units
 /// @param packSize the bottles in one unit; absent for single bottles, and 0 for goods
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record PricedLine(
         ProductId productId,
         LocalizedText title,
         long unitPrice,
         int quantity,
-        @Nullable Integer packSize) {
+        @Nullable Integer packSize) implements PricedLineBuilder.With {
 
     /// Creates a line of single bottles.
     public PricedLine(ProductId productId, LocalizedText title, long unitPrice, int quantity) {
         this(productId, title, unitPrice, quantity, null);
-    }
-
-    public PricedLine withQuantity(int units) {
-        return new PricedLine(productId, title, unitPrice, units, packSize);
     }
 
     public Bottles bottles() {

@@ -1,4 +1,5 @@
 package com.winemall.spreadsheets;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 import java.util.List;
 import java.util.function.Predicate;
@@ -12,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 ///   digits and without what stands in brackets, so that `Price` also finds `Price (EUR)`
 /// @param shape the test that recognises the field's values, for a column that no title finds; null
 ///   if only titles count
+@RecordBuilder
 public record ImportField(
-        String name, boolean isRequired, List<String> titles, @Nullable Shape shape) {
+        String name, boolean isRequired, List<String> titles, @Nullable Shape shape) implements ImportFieldBuilder.With {
 
     /// A file cannot be imported unless a column is chosen for this field. Its cells may be empty.
     public static ImportField required(String name, String... titles) {
@@ -27,13 +29,13 @@ public record ImportField(
     /// Also guesses the only column in which most cells pass the test, whatever its title. This is
     /// for values that cannot be mistaken, such as email addresses.
     public ImportField recognisedBy(Predicate<String> test) {
-        return new ImportField(name, isRequired, titles, new Shape(test, true));
+        return withShape(new Shape(test, true));
     }
 
     /// Like [#recognisedBy], but only in a file without titles. This is for numbers, because a
     /// column of numbers under an unknown title may mean anything.
     public ImportField recognisedWithoutTitlesBy(Predicate<String> test) {
-        return new ImportField(name, isRequired, titles, new Shape(test, false));
+        return withShape(new Shape(test, false));
     }
 
     /// @param isUnmistakable whether it also counts in a column that has an unknown title

@@ -1,4 +1,5 @@
 package com.winemall.spreadsheets;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 import java.util.List;
 
@@ -10,11 +11,12 @@ import java.util.List;
 ///   character U+FFFD
 /// @param asksAboutCancelledRows whether a file with a group of rows that may be cancelled is
 ///   rejected without `skipRows`
+@RecordBuilder
 public record ImportLayout(
         String name,
         List<ImportField> fields,
         boolean rejectsLostLetters,
-        boolean asksAboutCancelledRows) {
+        boolean asksAboutCancelledRows) implements ImportLayoutBuilder.With {
 
     public static ImportLayout of(String name, ImportField... fields) {
         return new ImportLayout(name, List.of(fields), true, false);
@@ -23,12 +25,12 @@ public record ImportLayout(
     /// For an import that leaves out single rows. It has to leave out, and name, each row that has
     /// [MappedFile.Row#fieldsWithLostLetters].
     public ImportLayout checkingLostLettersByRow() {
-        return new ImportLayout(name, fields, false, asksAboutCancelledRows);
+        return withRejectsLostLetters(false);
     }
 
     /// For a list of transactions that has no other check of their status.
     public ImportLayout askingAboutCancelledRows() {
-        return new ImportLayout(name, fields, rejectsLostLetters, true);
+        return withAsksAboutCancelledRows(true);
     }
 
     boolean has(String field) {

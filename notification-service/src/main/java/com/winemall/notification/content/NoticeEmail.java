@@ -1,4 +1,5 @@
 package com.winemall.notification.content;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
@@ -56,6 +57,7 @@ public sealed interface NoticeEmail extends EmailContent {
     /// @param sale the announced sale, or null for catalogue products
     /// @param story the sale's description, if any
     /// @param test true if it goes to an address that staff have named
+    @RecordBuilder
     record Announcement(
             LocalizedText subject,
             LocalizedText message,
@@ -63,7 +65,7 @@ public sealed interface NoticeEmail extends EmailContent {
             @Nullable AnnouncedSale sale,
             @Nullable SaleStory story,
             boolean test)
-            implements NoticeEmail, NeedsConsent {
+            implements NoticeEmail, NeedsConsent, NoticeEmailAnnouncementBuilder.With {
 
         public Announcement {
             wines = List.copyOf(wines);
@@ -75,7 +77,7 @@ public sealed interface NoticeEmail extends EmailContent {
         }
 
         public Announcement asTest() {
-            return new Announcement(subject, message, wines, sale, story, true);
+            return withTest(true);
         }
 
         public static Announcement textOnly(LocalizedText subject, LocalizedText message) {

@@ -79,7 +79,7 @@ final class Transition {
     }
 
     void customer(CustomerId customer) {
-        order = order.withCustomer(customer);
+        order = order.withCustomerId(customer);
     }
 
     TransitionLog log() {

@@ -1,4 +1,6 @@
 package com.winemall.orchestrator.saga;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.PriceRequest;
 
 import static com.winemall.orchestrator.OtherServices.committed;
 import static com.winemall.orchestrator.OtherServices.couponReturned;
@@ -112,6 +114,19 @@ class DeciderTest {
                                 order.waitUntil(),
                                 null));
         assertThat(kinds(decision)).containsExactly(LogEntry.Kind.PLACED, LogEntry.Kind.COMMAND);
+    }
+
+    @Test
+    void an_order_that_is_claimed_before_it_has_stock_keeps_its_price_terms() {
+        var request = new PriceRequest(List.of(), List.of(), true);
+        var order = anOrder().withPriceRequest(request).withAgreedPriceTerms(PriceTerms.NONE);
+        var owner = new CustomerId(new UUID(0, 77));
+
+        var claimed = event(started(order), new OrderEvent.OrderClaimed(order.orderId(), 2, owner, NOON));
+
+        assertThat(claimed.saga().order().customerId()).isEqualTo(owner);
+        assertThat(claimed.saga().order().priceRequest()).isEqualTo(request);
+        assertThat(claimed.saga().order().agreedPriceTerms()).isEqualTo(PriceTerms.NONE);
     }
 
     @Test

@@ -115,7 +115,7 @@ class PaymentDifferenceRepository {
     /// Returns the orders whose differences no operator has accepted.
     Set<OrderId> open() {
         return jdbc.sql("select order_id from payment_difference where not acknowledged")
-                .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))
+                .query(RecordMapper.column(OrderId.class))
                 .set();
     }
 

@@ -51,7 +51,7 @@ class StockRepairRepository {
                 .param("id", productId)
                 .param("sale", saleId)
                 .param("max", BUYERS_MAX)
-                .query((row, _) -> row.getObject("order_id", UUID.class))
+                .query(RecordMapper.column(UUID.class))
                 .list();
     }
 }

@@ -78,7 +78,7 @@ public class ProductRowRepository {
         return Set.copyOf(
                 jdbc.sql("select sku from product where sku = any(:skus::text[])")
                         .param("skus", skus.toArray(String[]::new))
-                        .query((row, _) -> row.getString("sku"))
+                        .query(RecordMapper.column(String.class))
                         .list());
     }
 

@@ -85,7 +85,7 @@ class StockReportRepository {
         return jdbc.sql(
                         "select distinct product_id from stock_report where kind = 'DIFFERENCES' and starts_with(reference, ?)")
                 .param(day.prefix())
-                .query((row, _) -> new ProductId(row.getObject("product_id", UUID.class)))
+                .query(RecordMapper.column(ProductId.class))
                 .list();
     }
 

@@ -1,4 +1,5 @@
 package com.winemall.product.search;
+import com.winemall.starter.database.jdbc.RecordMapper;
 
 import com.winemall.product.catalogue.ProductQueryRepository;
 import com.winemall.product.wine.Product;
@@ -124,7 +125,7 @@ class ProductSearchRepository {
                                                 paging.after() == null ? "" : sorting.after(),
                                                 sorting.order()))
                         .params(parameters)
-                        .query((row, _) -> row.getObject("id", UUID.class))
+                        .query(RecordMapper.column(UUID.class))
                         .list();
         return PageOf.of(queries.find(page, now), paging, total);
     }

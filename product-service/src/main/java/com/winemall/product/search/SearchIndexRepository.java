@@ -1,4 +1,5 @@
 package com.winemall.product.search;
+import com.winemall.starter.database.jdbc.RecordMapper;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
@@ -73,7 +74,7 @@ class SearchIndexRepository {
                         """)
                 .param("number", number)
                 .param("barcode", Barcode.key(Barcode.read(number).orElse(number)))
-                .query((row, _) -> row.getObject("id", UUID.class))
+                .query(RecordMapper.column(UUID.class))
                 .list();
     }
 
@@ -82,7 +83,7 @@ class SearchIndexRepository {
         return jdbc.sql(
                         "select id from product where strpos(lower(sku), lower(:part)) > 0 order by sku")
                 .param("part", part)
-                .query((row, _) -> row.getObject("id", UUID.class))
+                .query(RecordMapper.column(UUID.class))
                 .list();
     }
 
@@ -102,7 +103,7 @@ class SearchIndexRepository {
                                 """)
                         .param("statuses", statuses)
                         .param("terms", terms.toArray(String[]::new))
-                        .query((row, _) -> row.getString("lookup"))
+                        .query(RecordMapper.column(String.class))
                         .list());
     }
 

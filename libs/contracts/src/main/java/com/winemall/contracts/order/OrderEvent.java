@@ -1,4 +1,5 @@
 package com.winemall.contracts.order;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.Bottles;
@@ -54,6 +55,7 @@ public sealed interface OrderEvent extends Message {
     ///   code
     /// @param agreedPriceTerms the price terms of the lapsed order that this one reinstates;
     ///   otherwise absent
+    @RecordBuilder
     record OrderPlaced(
             OrderId orderId,
             long version,
@@ -72,31 +74,9 @@ public sealed interface OrderEvent extends Message {
             @Nullable Boolean won,
             @Nullable PriceRequest priceRequest,
             @Nullable PriceTerms agreedPriceTerms)
-            implements OrderEvent {
+            implements OrderEvent, OrderEventOrderPlacedBuilder.With {
         public OrderPlaced {
             lines = List.copyOf(lines);
-        }
-
-        /// Returns the same order with another customer, after [OrderClaimed].
-        public OrderPlaced withCustomer(CustomerId customer) {
-            return new OrderPlaced(
-                    orderId,
-                    version,
-                    customer,
-                    lines,
-                    promoCode,
-                    mailboxHash,
-                    whenOutOfStock,
-                    saleId,
-                    paymentWindow,
-                    unattendedPaymentWindow,
-                    waitUntil,
-                    placedAt,
-                    delivery,
-                    zone,
-                    won,
-                    null,
-                    null);
         }
 
         /// Returns whether this is a replacement order. No other order has an agreed price of 0.

@@ -1,4 +1,5 @@
 package com.winemall.firstcome.admission;
+import com.winemall.starter.database.jdbc.RecordMapper;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
@@ -74,7 +75,7 @@ public class AccountDeletionJob extends LeasedJob<UUID> {
                 .param("now", utc(now))
                 .param("until", utc(until))
                 .param("max", max)
-                .query((row, _) -> row.getObject("person", UUID.class))
+                .query(RecordMapper.column(UUID.class))
                 .list();
     }
 
@@ -108,7 +109,7 @@ public class AccountDeletionJob extends LeasedJob<UUID> {
                           and lot.state = 'UNDRAWN'
                         """)
                 .param("person", person)
-                .query((row, _) -> row.getObject("pool_id", UUID.class))
+                .query(RecordMapper.column(UUID.class))
                 .list();
     }
 

@@ -214,7 +214,7 @@ public class JdbcAdmissionRepository {
                         for update
                         """)
                 .param("references", texts(references, reference -> reference))
-                .query((row, _) -> row.getObject("pool_id", UUID.class))
+                .query(RecordMapper.column(UUID.class))
                 .list()
                 .isEmpty();
     }
@@ -334,7 +334,7 @@ public class JdbcAdmissionRepository {
 
     public List<UUID> poolsWithUnsynced() {
         return jdbc.sql("select distinct pool_id from admission where unsynced_epoch is not null")
-                .query((row, _) -> row.getObject("pool_id", UUID.class))
+                .query(RecordMapper.column(UUID.class))
                 .list();
     }
 

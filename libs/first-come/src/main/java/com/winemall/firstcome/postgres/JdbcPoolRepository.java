@@ -92,7 +92,7 @@ public class JdbcPoolRepository {
                 jdbc.sql(
                                 "select pool_id from pool where pool_id = any(:ids::uuid[]) order by pool_id for update")
                         .param("ids", texts(poolIds, id -> id))
-                        .query((row, _) -> row.getObject("pool_id", UUID.class))
+                        .query(RecordMapper.column(UUID.class))
                         .list();
         return select("pool_id = any(:ids::uuid[])", locked).stream()
                 .collect(Collectors.toMap(PoolRow::poolId, pool -> pool));

@@ -1,4 +1,5 @@
 package com.winemall.orchestrator.saga.web;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.CancelReason;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param bottles the number of bottles reserved, from `data`
 /// @param superseded true for a shipment that staff later corrected or withdrew, whose tracking
 ///   numbers are obsolete; otherwise absent
+@RecordBuilder
 record TimelineEntry(
         Instant at,
         TimelineCode code,
@@ -29,7 +31,7 @@ record TimelineEntry(
         String detail,
         @Nullable Long amount,
         @Nullable Integer bottles,
-        @Nullable Boolean superseded) {
+        @Nullable Boolean superseded) implements TimelineEntryBuilder.With {
 
     static TimelineEntry of(
             Instant at,
@@ -59,8 +61,7 @@ record TimelineEntry(
     }
 
     TimelineEntry asSuperseded() {
-        return new TimelineEntry(
-                at, code, data, step, outcome, reason, detail, amount, bottles, true);
+        return withSuperseded(true);
     }
 
     boolean hasTrackingNumbers() {

@@ -1,4 +1,5 @@
 package com.winemall.order.invoices.document;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.Language;
 import com.winemall.contracts.PaymentMethod;
@@ -156,6 +157,7 @@ public record Invoice(
     /// @param amount the amount in minor units, including VAT and after discounts
     /// @param vat the part of the amount that is VAT
     /// @param mixedCases the mixed cases that have units of this line; null if there are none
+    @RecordBuilder
     public record Line(
             Subject subject,
             @Nullable String title,
@@ -164,7 +166,7 @@ public record Invoice(
             long unitPrice,
             long amount,
             long vat,
-            @Nullable List<InMixedCase> mixedCases) {
+            @Nullable List<InMixedCase> mixedCases) implements InvoiceLineBuilder.With {
 
         public static Line wine(
                 String title, int packSize, int units, long unitPrice, long amount, long vat) {
@@ -182,7 +184,7 @@ public record Invoice(
         public Line in(List<InMixedCase> cases) {
             return cases.isEmpty()
                     ? this
-                    : new Line(subject, title, packSize, units, unitPrice, amount, vat, cases);
+                    : withMixedCases(cases);
         }
 
         public long net() {

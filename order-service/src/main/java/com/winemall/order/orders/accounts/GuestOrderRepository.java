@@ -1,4 +1,5 @@
 package com.winemall.order.orders.accounts;
+import com.winemall.starter.database.jdbc.RecordMapper;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
@@ -61,7 +62,7 @@ class GuestOrderRepository {
                         where exists (select from customer_order where customer_id = wanted.id)
                         """)
                 .param("ids", texts(among, id -> id))
-                .query((row, _) -> row.getObject("id", UUID.class))
+                .query(RecordMapper.column(UUID.class))
                 .set();
     }
 

@@ -52,7 +52,7 @@ public class AdjustmentRepository implements OrderChildRepository<Adjustment> {
                         "select order_id from order_adjustment where due_at <= :now order by due_at limit :max")
                 .param("now", utc(now))
                 .param("max", max)
-                .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))
+                .query(RecordMapper.column(OrderId.class))
                 .set();
     }
 }

@@ -69,7 +69,7 @@ public class ChangeNumberRepository {
     public Set<OrderId> ordersChangedAfter(long number) {
         return jdbc.sql("select distinct order_id " + CHANGES + "where change_number > :after")
                 .param("after", number)
-                .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))
+                .query(RecordMapper.column(OrderId.class))
                 .set();
     }
 

@@ -1,4 +1,5 @@
 package com.winemall.order.orders.limits;
+import com.winemall.starter.database.jdbc.RecordMapper;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
@@ -168,7 +169,7 @@ public class UnpaidOrderRepository implements RetentionPolicyProvider {
                         """
                                 + UNPAID)
                 .param(network)
-                .query((row, _) -> new PromoCode(row.getString("promo_code")))
+                .query(RecordMapper.column(PromoCode.class))
                 .list();
     }
 

@@ -219,7 +219,7 @@ public class OrderRepository {
 
     public Set<OrderId> inDoubt() {
         return jdbc.sql("select id from customer_order where in_doubt")
-                .query((row, _) -> new OrderId(row.getObject("id", UUID.class)))
+                .query(RecordMapper.column(OrderId.class))
                 .set();
     }
 
@@ -350,7 +350,7 @@ public class OrderRepository {
                 .param("closedUntil", utc(closedUntil))
                 .param("stoppedUntil", utc(stoppedUntil))
                 .param("max", max)
-                .query((row, _) -> new OrderId(row.getObject("id", UUID.class)))
+                .query(RecordMapper.column(OrderId.class))
                 .set();
     }
 

@@ -1,4 +1,5 @@
 package com.winemall.product.imports.columns;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.product.imports.columns.ColumnReading.ReadingOption;
 import com.winemall.product.imports.sheet.ImportRemark;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param presumed the answer that the file suggests; null if the merchant has to decide
 /// @param isProven whether the file's values show the presumed answer, which then overrides the
 ///   answer for an earlier file
+@RecordBuilder
 public record Question(
         String id,
         String field,
@@ -23,7 +25,7 @@ public record Question(
         @Nullable String word,
         List<ReadingOption> options,
         @Nullable String presumed,
-        boolean isProven) {
+        boolean isProven) implements QuestionBuilder.With {
 
     /// The word says nothing about the field.
     static final String NONE = "NONE";
@@ -49,7 +51,7 @@ public record Question(
     }
 
     Question provenByValues() {
-        return new Question(id, field, kind, word, options, presumed, presumed != null);
+        return withIsProven(presumed != null);
     }
 
     List<String> answers() {

@@ -1,4 +1,5 @@
 package com.winemall.product.imports.plan;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.imports.sheet.ProductSheet;
@@ -15,8 +16,9 @@ import java.util.stream.Collectors;
 /// @param row the spreadsheet row number
 /// @param hasId whether the row named the wine by its id
 /// @param cells the cells of a new wine, or the cells that change; an empty cell removes a value
+@RecordBuilder
 public record ImportStep(
-        int row, ProductId id, boolean isNew, boolean hasId, Map<String, String> cells) {
+        int row, ProductId id, boolean isNew, boolean hasId, Map<String, String> cells) implements ImportStepBuilder.With {
 
     /// Returns a step that comes from no row of a list.
     public static ImportStep change(ProductId id, Map<String, String> cells) {
@@ -47,6 +49,6 @@ public record ImportStep(
     }
 
     ImportStep with(Map<String, String> otherCells) {
-        return new ImportStep(row, id, isNew, hasId, Map.copyOf(otherCells));
+        return withCells(Map.copyOf(otherCells));
     }
 }

@@ -1,4 +1,5 @@
 package com.winemall.starter.database.jdbc;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
@@ -89,6 +90,7 @@ sealed interface RecordPart {
     /// @param path the names of the components that lead here, each after a dot
     /// @param getter gets the component from the outermost record
     /// @param whenNull the value for which the column is null
+    @RecordBuilder
     record Leaf(
             RecordComponent component,
             String path,
@@ -97,7 +99,7 @@ sealed interface RecordPart {
             String column,
             boolean isJson,
             @Nullable Object whenNull)
-            implements RecordPart {
+            implements RecordPart, RecordPartLeafBuilder.With {
 
         static Leaf of(
                 RecordComponent component, String path, Function<Object, @Nullable Object> owner) {
@@ -119,15 +121,15 @@ sealed interface RecordPart {
         }
 
         Leaf named(String name) {
-            return new Leaf(component, path, getter, type, name, isJson, whenNull);
+            return withColumn(name);
         }
 
         Leaf asJson() {
-            return new Leaf(component, path, getter, type, column, true, whenNull);
+            return withIsJson(true);
         }
 
         Leaf nullFor(Object value) {
-            return new Leaf(component, path, getter, type, column, isJson, value);
+            return withWhenNull(value);
         }
 
         Group flattened() {

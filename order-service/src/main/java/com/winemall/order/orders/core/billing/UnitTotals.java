@@ -1,4 +1,5 @@
 package com.winemall.order.orders.core.billing;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.DeliveryRate;
@@ -14,7 +15,8 @@ import java.util.stream.Stream;
 /// @param counted the subtotal that is compared with the minimums. It includes the units that are
 ///   missing through the shop's fault
 @Internal
-public record UnitTotals(long counted, int bottles, long price, long priceWithoutCoupon) {
+@RecordBuilder
+public record UnitTotals(long counted, int bottles, long price, long priceWithoutCoupon) implements UnitTotalsBuilder.With {
 
     static final UnitTotals NONE = new UnitTotals(0, 0, 0, 0);
 
@@ -57,7 +59,7 @@ public record UnitTotals(long counted, int bottles, long price, long priceWithou
 
     UnitTotals withCouponFrom(long minimum) {
         return counted < minimum
-                ? new UnitTotals(counted, bottles, priceWithoutCoupon, priceWithoutCoupon)
+                ? withPrice(priceWithoutCoupon)
                 : this;
     }
 

@@ -1,4 +1,5 @@
 package com.winemall.order.orders.core.fulfilment;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.CustomerId;
 import java.time.Duration;
@@ -12,13 +13,14 @@ import org.jspecify.annotations.Nullable;
 /// @param wrongCodes the number of wrong codes since the last lockout
 /// @param pausedUntil the end of the lockout after too many wrong codes
 /// @param collection the handover record; absent until the order is collected
+@RecordBuilder
 public record Pickup(
         StoreId storeId,
         String code,
         Instant collectBy,
         int wrongCodes,
         @Nullable Instant pausedUntil,
-        @Nullable Collection collection) {
+        @Nullable Collection collection) implements PickupBuilder.With {
 
     public static final int WRONG_CODES_MAX = 5;
     public static final Duration PAUSE = Duration.ofMinutes(10);
@@ -42,20 +44,20 @@ public record Pickup(
 
     public Pickup afterWrongCode(Instant now) {
         return wrongCodes + 1 < WRONG_CODES_MAX
-                ? new Pickup(storeId, code, collectBy, wrongCodes + 1, null, null)
-                : new Pickup(storeId, code, collectBy, 0, now.plus(PAUSE), null);
+                ? with().wrongCodes(wrongCodes + 1).pausedUntil(null).collection(null).build()
+                : with().wrongCodes(0).pausedUntil(now.plus(PAUSE)).collection(null).build();
     }
 
     public Pickup in(StoreId store) {
-        return new Pickup(store, code, collectBy, wrongCodes, pausedUntil, null);
+        return with().storeId(store).collection(null).build();
     }
 
     public Pickup until(Instant later) {
-        return new Pickup(storeId, code, later, wrongCodes, pausedUntil, null);
+        return with().collectBy(later).collection(null).build();
     }
 
     public Pickup collected(Collection by) {
-        return new Pickup(storeId, code, collectBy, 0, null, by);
+        return with().wrongCodes(0).pausedUntil(null).collection(by).build();
     }
 
     /// @param staffId the ID of the staff member who checked the customer's identity document and

@@ -1,4 +1,5 @@
 package com.winemall.order.orders.core.payments;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.OrderId;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// @param amount the amount, in minor units
 /// @param attempt the attempt number, starting at 1
 /// @param reference the provider's own id of the payment; null until the provider has sent one
-public record Charge(OrderId orderId, long amount, int attempt, @Nullable String reference) {
+@RecordBuilder
+public record Charge(OrderId orderId, long amount, int attempt, @Nullable String reference) implements ChargeBuilder.With {
 
     /// Returns an operation's idempotency key. Each authorisation attempt has its own; every other
     /// operation happens once per order.
@@ -18,9 +20,5 @@ public record Charge(OrderId orderId, long amount, int attempt, @Nullable String
         return operation.equals("authorization")
                 ? orderId + "/" + operation + "/" + attempt
                 : orderId + "/" + operation;
-    }
-
-    public Charge withReference(@Nullable String providerReference) {
-        return new Charge(orderId, amount, attempt, providerReference);
     }
 }

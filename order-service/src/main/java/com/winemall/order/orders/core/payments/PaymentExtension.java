@@ -1,4 +1,5 @@
 package com.winemall.order.orders.core.payments;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
@@ -9,8 +10,9 @@ import java.time.Instant;
 /// @param number the request's sequence number, starting at 1
 /// @param granted how many requests of this order were granted
 /// @param paymentDueAt the requested deadline
+@RecordBuilder
 public record PaymentExtension(
-        OrderId orderId, int number, int granted, Status status, Instant paymentDueAt) {
+        OrderId orderId, int number, int granted, Status status, Instant paymentDueAt) implements PaymentExtensionBuilder.With {
 
     public static PaymentExtension first(OrderId orderId, Instant paymentDueAt) {
         return new PaymentExtension(orderId, 1, 0, Status.REQUESTED, paymentDueAt);
@@ -36,11 +38,11 @@ public record PaymentExtension(
     }
 
     public PaymentExtension grant() {
-        return new PaymentExtension(orderId, number, granted + 1, Status.GRANTED, paymentDueAt);
+        return with().granted(granted + 1).status(Status.GRANTED).build();
     }
 
     public PaymentExtension reject() {
-        return new PaymentExtension(orderId, number, granted, Status.REJECTED, paymentDueAt);
+        return withStatus(Status.REJECTED);
     }
 
     public enum Status {

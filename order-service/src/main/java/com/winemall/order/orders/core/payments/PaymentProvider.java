@@ -1,4 +1,5 @@
 package com.winemall.order.orders.core.payments;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.OrderId;
 import java.net.URI;
@@ -84,13 +85,14 @@ public interface PaymentProvider {
 
     /// @param refunded the refunded part of the captured amount, in minor units
     /// @param reference the provider's own id of the payment, if [#find] cannot do without it
+    @RecordBuilder
     record LedgerEntry(
             OrderId orderId,
             IntentStatus status,
             long amount,
             long refunded,
             PaymentMode mode,
-            @Nullable String reference) {
+            @Nullable String reference) implements PaymentProviderLedgerEntryBuilder.With {
 
         public LedgerEntry(
                 OrderId orderId,
@@ -99,10 +101,6 @@ public interface PaymentProvider {
                 long refunded,
                 PaymentMode mode) {
             this(orderId, status, amount, refunded, mode, null);
-        }
-
-        public LedgerEntry withReference(@Nullable String providerReference) {
-            return new LedgerEntry(orderId, status, amount, refunded, mode, providerReference);
         }
     }
 
@@ -297,6 +295,7 @@ public interface PaymentProvider {
     /// @param openedAt when the dispute was opened
     /// @param refundable whether the provider still accepts refunds, as during an inquiry.
     ///   Refunding the disputed amount then prevents a chargeback
+    @RecordBuilder
     record Dispute(
             String id,
             DisputeStatus status,
@@ -304,7 +303,7 @@ public interface PaymentProvider {
             String reason,
             @Nullable Instant respondBy,
             Instant openedAt,
-            boolean refundable) {
+            boolean refundable) implements PaymentProviderDisputeBuilder.With {
 
         /// Creates a dispute of a provider that has no inquiries.
         public Dispute(
@@ -318,7 +317,7 @@ public interface PaymentProvider {
         }
 
         public Dispute with(DisputeStatus next, Instant opened) {
-            return new Dispute(id, next, amount, reason, respondBy, opened, refundable);
+            return with().status(next).openedAt(opened).build();
         }
 
         /// Returns whether a refund and a chargeback could pay the customer twice.

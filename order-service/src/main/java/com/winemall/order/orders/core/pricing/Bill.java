@@ -1,4 +1,5 @@
 package com.winemall.order.orders.core.pricing;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.PriceTerms;
@@ -11,7 +12,8 @@ import java.util.Objects;
 /// What an order costs, in minor units.
 ///
 /// @param lines the order lines. Until stock is reserved, they have no names and the amounts are 0
-public record Bill(List<LineItem> lines, long subtotal, long discount, long deliveryCost) {
+@RecordBuilder
+public record Bill(List<LineItem> lines, long subtotal, long discount, long deliveryCost) implements BillBuilder.With {
 
     public Bill {
         lines = List.copyOf(lines);
@@ -107,10 +109,6 @@ public record Bill(List<LineItem> lines, long subtotal, long discount, long deli
 
     public LineItem lineOf(ProductId wine) {
         return lines.stream().filter(it -> it.productId().equals(wine)).findAny().orElseThrow();
-    }
-
-    public Bill withDeliveryCost(long cost) {
-        return new Bill(lines, subtotal, discount, cost);
     }
 
     public Bottles bottles() {

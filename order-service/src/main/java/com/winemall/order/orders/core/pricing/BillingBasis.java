@@ -280,6 +280,7 @@ public record BillingBasis(
     /// @param refunded the units that have left the order since the payment
     /// @param refundedOnRequest the refunded units that were removed by the customer's choice
     /// @param goodwill what staff have refunded as amounts for this wine
+    @RecordBuilder
     public record Line(
             ProductId productId,
             int ordered,
@@ -288,7 +289,7 @@ public record BillingBasis(
             int removedByShop,
             int refunded,
             int refundedOnRequest,
-            long goodwill) {
+            long goodwill) implements BillingBasisLineBuilder.With {
 
         private static Line of(LineItem item) {
             return new Line(
@@ -319,27 +320,11 @@ public record BillingBasis(
         }
 
         private Line without(int units, int byCustomer, boolean isPaid) {
-            return new Line(
-                    productId,
-                    ordered,
-                    couponShare,
-                    kept - units,
-                    removedByShop + units - byCustomer,
-                    refunded + (isPaid ? units : 0),
-                    refundedOnRequest + (isPaid ? byCustomer : 0),
-                    goodwill);
+            return with().kept(kept - units).removedByShop(removedByShop + units - byCustomer).refunded(refunded + (isPaid ? units : 0)).refundedOnRequest(refundedOnRequest + (isPaid ? byCustomer : 0)).build();
         }
 
         private Line plusGoodwill(long amount) {
-            return new Line(
-                    productId,
-                    ordered,
-                    couponShare,
-                    kept,
-                    removedByShop,
-                    refunded,
-                    refundedOnRequest,
-                    goodwill + amount);
+            return withGoodwill(goodwill + amount);
         }
     }
 }
