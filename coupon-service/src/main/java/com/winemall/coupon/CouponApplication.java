@@ -1,6 +1,6 @@
 package com.winemall.coupon;
 
-import com.winemall.settings.Watchdog;
+import com.winemall.settings.installation.Watchdog;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 

@@ -3,7 +3,7 @@ package com.winemall.coupon;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.test.TestTokens;
 import java.io.IOException;
 import java.io.UncheckedIOException;

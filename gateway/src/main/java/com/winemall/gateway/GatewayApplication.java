@@ -1,10 +1,10 @@
 package com.winemall.gateway;
 
-import com.winemall.settings.Providers;
-import com.winemall.settings.ServiceKeys;
-import com.winemall.settings.ShopUrl;
-import com.winemall.settings.TrialMode;
-import com.winemall.settings.Watchdog;
+import com.winemall.settings.installation.Providers;
+import com.winemall.settings.installation.ServiceKeys;
+import com.winemall.settings.installation.ShopUrl;
+import com.winemall.settings.installation.TrialMode;
+import com.winemall.settings.installation.Watchdog;
 import com.winemall.tokens.TokenDecoder;
 import com.winemall.tokens.TokenProperties;
 import java.time.Clock;

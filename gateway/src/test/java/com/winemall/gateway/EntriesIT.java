@@ -4,7 +4,7 @@ import static com.winemall.gateway.routing.TimeoutProfile.ENTRY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.settings.Backpressure;
+import com.winemall.settings.http.Backpressure;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;

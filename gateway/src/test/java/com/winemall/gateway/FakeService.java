@@ -1,8 +1,8 @@
 package com.winemall.gateway;
 
 import com.winemall.embedded.FreePorts;
-import com.winemall.settings.Backpressure;
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.http.Backpressure;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.test.TestTokens;
 import com.winemall.tokens.Revocation;
 import io.netty.channel.group.ChannelGroup;

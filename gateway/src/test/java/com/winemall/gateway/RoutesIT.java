@@ -2,7 +2,7 @@ package com.winemall.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import java.net.http.HttpRequest.BodyPublishers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

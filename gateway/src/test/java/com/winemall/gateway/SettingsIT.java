@@ -12,7 +12,7 @@ import com.winemall.settings.Branding;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.LegalText;
 import com.winemall.settings.LegalTexts;
-import com.winemall.settings.MicroCacheRequest;
+import com.winemall.settings.http.MicroCacheRequest;
 import com.winemall.settings.Opening;
 import java.time.Instant;
 import java.util.List;

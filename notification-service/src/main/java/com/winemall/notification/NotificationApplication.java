@@ -1,8 +1,8 @@
 package com.winemall.notification;
 
-import com.winemall.settings.RetentionPeriods;
-import com.winemall.settings.ShopUrl;
-import com.winemall.settings.Watchdog;
+import com.winemall.settings.installation.RetentionPeriods;
+import com.winemall.settings.installation.ShopUrl;
+import com.winemall.settings.installation.Watchdog;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

@@ -74,7 +74,7 @@ import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.notification.provider.ses.SesServer.Response;
 import com.winemall.notification.sending.EmailSending;
 import com.winemall.notification.webhook.Receiver;
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.starter.secret.LinkTokenCipher;
 import com.winemall.starter.secret.Secret;
 import com.winemall.test.BadRecords;

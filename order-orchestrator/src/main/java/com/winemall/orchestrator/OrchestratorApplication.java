@@ -1,8 +1,8 @@
 package com.winemall.orchestrator;
 
-import com.winemall.settings.BackupSettings;
-import com.winemall.settings.TrialMode;
-import com.winemall.settings.Watchdog;
+import com.winemall.settings.installation.BackupSettings;
+import com.winemall.settings.installation.TrialMode;
+import com.winemall.settings.installation.Watchdog;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

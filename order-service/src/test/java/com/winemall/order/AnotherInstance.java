@@ -1,6 +1,6 @@
 package com.winemall.order;
 
-import com.winemall.settings.LocalMall;
+import com.winemall.settings.installation.LocalMall;
 import com.winemall.test.RunningClock;
 import java.util.HashMap;
 import java.util.List;

@@ -31,7 +31,7 @@ import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.sales.SaleChangeService;
 import com.winemall.order.sales.SaleRepository;
-import com.winemall.settings.OfferedMethod;
+import com.winemall.settings.payment.OfferedMethod;
 import com.winemall.test.ArchitectureRules;
 import com.winemall.tokens.Grade;
 import java.util.List;

@@ -2,7 +2,7 @@ package com.winemall.order;
 
 import com.winemall.order.orders.core.payments.PaymentMode;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.TrialMode;
+import com.winemall.settings.installation.TrialMode;
 import java.util.function.Supplier;
 
 /// Lets a test turn the running service into a trial, which would otherwise take another start.

@@ -1,6 +1,6 @@
 package com.winemall.product;
 
-import com.winemall.settings.Watchdog;
+import com.winemall.settings.installation.Watchdog;
 import com.winemall.spreadsheets.ColumnChoiceService;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.io.ByteArrayInputStream;

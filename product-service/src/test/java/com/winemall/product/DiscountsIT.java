@@ -23,7 +23,7 @@ import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.product.stock.core.StockCommands;
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.starter.clients.api.StoredAmount;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;

@@ -18,7 +18,7 @@ import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.product.stock.core.StockCommands;
-import com.winemall.settings.MicroCacheRequest;
+import com.winemall.settings.http.MicroCacheRequest;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.util.Collections;

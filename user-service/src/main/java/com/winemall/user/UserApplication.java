@@ -1,7 +1,7 @@
 package com.winemall.user;
 
-import com.winemall.settings.ShopUrl;
-import com.winemall.settings.Watchdog;
+import com.winemall.settings.installation.ShopUrl;
+import com.winemall.settings.installation.Watchdog;
 import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.starter.security.AccessRules;
 import org.springframework.boot.autoconfigure.SpringBootApplication;

@@ -1,6 +1,6 @@
 package com.winemall.user;
 
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.test.TestTokens;
 import com.winemall.tokens.Revocation;
 import java.io.IOException;

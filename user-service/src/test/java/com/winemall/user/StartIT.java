@@ -3,7 +3,7 @@ package com.winemall.user;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.test.BackendsInitializer;
 import com.winemall.test.NeedsBackends;
 import org.junit.jupiter.api.Tag;

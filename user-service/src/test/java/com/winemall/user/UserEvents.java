@@ -13,7 +13,7 @@ import com.winemall.contracts.user.LinkRequest.PasswordResetRequested;
 import com.winemall.contracts.user.LinkRequest.StaffInvited;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.starter.secret.LinkTokenCipher;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;

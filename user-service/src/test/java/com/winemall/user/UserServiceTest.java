@@ -1,6 +1,6 @@
 package com.winemall.user;
 
-import com.winemall.settings.LocalMall;
+import com.winemall.settings.installation.LocalMall;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestClock;
 import com.winemall.user.login.FakeProviders;

@@ -1,8 +1,8 @@
 package com.winemall.allinone;
 
-import com.winemall.settings.InvalidSettingException;
-import com.winemall.settings.KnownSettings;
-import com.winemall.settings.Watchdog;
+import com.winemall.settings.installation.InvalidSettingException;
+import com.winemall.settings.installation.KnownSettings;
+import com.winemall.settings.installation.Watchdog;
 import java.io.IOException;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package com.winemall.allinone;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.security.SecurityAutoConfiguration;
 import com.winemall.starter.web.ProblemWriter;

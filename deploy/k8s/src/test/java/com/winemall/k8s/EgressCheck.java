@@ -1,7 +1,7 @@
 package com.winemall.k8s;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.winemall.settings.Providers;
+import com.winemall.settings.installation.Providers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -4,8 +4,8 @@ import static com.winemall.k8s.Installation.OWN_SERVERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.settings.KnownSetting;
-import com.winemall.settings.KnownSettings;
+import com.winemall.settings.installation.KnownSetting;
+import com.winemall.settings.installation.KnownSettings;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

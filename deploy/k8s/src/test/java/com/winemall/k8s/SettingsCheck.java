@@ -1,7 +1,7 @@
 package com.winemall.k8s;
 
-import com.winemall.settings.KnownSettings;
-import com.winemall.settings.Providers;
+import com.winemall.settings.installation.KnownSettings;
+import com.winemall.settings.installation.Providers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package com.winemall.gateway.access;
 
 import com.winemall.gateway.server.GatewayProblem;
 import com.winemall.gateway.server.ProblemWriter;
-import com.winemall.settings.CataloguePaths;
+import com.winemall.settings.http.CataloguePaths;
 import com.winemall.settings.CurrentSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package com.winemall.gateway.batching;
 
-import com.winemall.settings.Watchdog;
+import com.winemall.settings.installation.Watchdog;
 import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
 import java.time.Clock;
 import java.time.Duration;

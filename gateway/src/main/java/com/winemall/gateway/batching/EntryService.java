@@ -15,7 +15,7 @@ import com.winemall.gateway.server.ProblemWriter;
 import com.winemall.gateway.server.Quota;
 import com.winemall.gateway.server.QuotaExceededException;
 import com.winemall.gateway.server.QuotaFactory;
-import com.winemall.settings.Backpressure;
+import com.winemall.settings.http.Backpressure;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import java.time.Clock;

@@ -5,7 +5,7 @@ import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
 import com.winemall.gateway.routing.UpstreamService;
 import com.winemall.gateway.server.Quota;
-import com.winemall.settings.Watchdog;
+import com.winemall.settings.installation.Watchdog;
 import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;

@@ -9,7 +9,7 @@ import com.winemall.gateway.server.Quota;
 import com.winemall.gateway.server.QuotaFactory;
 import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.MicroCacheRequest;
+import com.winemall.settings.http.MicroCacheRequest;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Map;

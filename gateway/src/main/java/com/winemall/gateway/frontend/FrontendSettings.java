@@ -1,6 +1,6 @@
 package com.winemall.gateway.frontend;
 
-import com.winemall.settings.Providers;
+import com.winemall.settings.installation.Providers;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;

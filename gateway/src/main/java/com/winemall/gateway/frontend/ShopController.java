@@ -6,7 +6,7 @@ import com.winemall.settings.ContentPages.ContentPage;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.LegalFiles;
 import com.winemall.settings.LegalText;
-import com.winemall.settings.TrialMode;
+import com.winemall.settings.installation.TrialMode;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.PermitAll;
 import java.time.Duration;

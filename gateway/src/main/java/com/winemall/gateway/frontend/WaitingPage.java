@@ -7,7 +7,7 @@ import com.winemall.contracts.Language;
 import com.winemall.gateway.frontend.AvailabilityCache.Availability;
 import com.winemall.gateway.overload.Admission;
 import com.winemall.gateway.server.NettyExchange;
-import com.winemall.settings.Backpressure;
+import com.winemall.settings.http.Backpressure;
 import com.winemall.settings.Branding;
 import com.winemall.settings.Messages;
 import java.security.MessageDigest;

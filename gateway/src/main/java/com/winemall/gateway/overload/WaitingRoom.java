@@ -8,7 +8,7 @@ import com.winemall.gateway.access.RateLimiter;
 import com.winemall.gateway.overload.TicketSigner.Claims;
 import com.winemall.gateway.server.Client;
 import com.winemall.gateway.server.NettyExchange;
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;

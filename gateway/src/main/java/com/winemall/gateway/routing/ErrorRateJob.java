@@ -1,6 +1,6 @@
 package com.winemall.gateway.routing;
 
-import com.winemall.settings.GatewayErrorsReport;
+import com.winemall.settings.http.GatewayErrorsReport;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;

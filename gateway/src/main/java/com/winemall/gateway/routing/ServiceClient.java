@@ -2,7 +2,7 @@ package com.winemall.gateway.routing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaderNames;

@@ -2,7 +2,7 @@ package com.winemall.gateway.server;
 
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_ALREADY_ROUTED_ATTR;
 
-import com.winemall.settings.Backpressure;
+import com.winemall.settings.http.Backpressure;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpScheme;
 import java.net.InetAddress;

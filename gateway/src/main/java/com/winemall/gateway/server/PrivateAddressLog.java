@@ -1,6 +1,6 @@
 package com.winemall.gateway.server;
 
-import com.winemall.settings.ShopUrl;
+import com.winemall.settings.installation.ShopUrl;
 import io.netty.util.NetUtil;
 import java.net.Inet6Address;
 import java.net.InetAddress;

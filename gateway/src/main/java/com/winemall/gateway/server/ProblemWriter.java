@@ -1,6 +1,6 @@
 package com.winemall.gateway.server;
 
-import com.winemall.settings.Backpressure;
+import com.winemall.settings.http.Backpressure;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;

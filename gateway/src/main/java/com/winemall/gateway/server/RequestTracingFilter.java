@@ -2,7 +2,7 @@ package com.winemall.gateway.server;
 
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_ROUTE_ATTR;
 
-import com.winemall.settings.Backpressure;
+import com.winemall.settings.http.Backpressure;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.tracing.Span;

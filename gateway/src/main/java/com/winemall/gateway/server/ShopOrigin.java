@@ -1,6 +1,6 @@
 package com.winemall.gateway.server;
 
-import com.winemall.settings.ShopUrl;
+import com.winemall.settings.installation.ShopUrl;
 import io.netty.handler.codec.http.HttpRequest;
 import java.net.InetSocketAddress;
 import java.net.URI;

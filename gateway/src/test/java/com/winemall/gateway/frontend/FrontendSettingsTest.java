@@ -2,10 +2,10 @@ package com.winemall.gateway.frontend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.settings.Providers;
-import com.winemall.settings.Providers.Email;
-import com.winemall.settings.Providers.Identification;
-import com.winemall.settings.Providers.Payments;
+import com.winemall.settings.installation.Providers;
+import com.winemall.settings.installation.Providers.Email;
+import com.winemall.settings.installation.Providers.Identification;
+import com.winemall.settings.installation.Providers.Payments;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@ package com.winemall.gateway.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.settings.ShopUrl;
+import com.winemall.settings.installation.ShopUrl;
 import java.net.URI;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.params.ParameterizedTest;

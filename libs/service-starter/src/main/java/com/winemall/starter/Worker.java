@@ -1,6 +1,6 @@
 package com.winemall.starter;
 
-import com.winemall.settings.Watchdog;
+import com.winemall.settings.installation.Watchdog;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;

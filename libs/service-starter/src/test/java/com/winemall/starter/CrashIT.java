@@ -15,7 +15,7 @@ import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.embedded.FreePorts;
-import com.winemall.settings.Watchdog;
+import com.winemall.settings.installation.Watchdog;
 import com.winemall.starter.CrashPoint.When;
 import com.winemall.starter.Http.Response;
 import com.winemall.test.Backends;

@@ -1,6 +1,6 @@
 package com.winemall.starter;
 
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.test.TestTokens;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,4 +1,5 @@
 package com.winemall.settings;
+import com.winemall.settings.colours.Palette;
 
 import com.winemall.contracts.LocalizedText;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,6 @@
 package com.winemall.settings;
+import com.winemall.settings.delivery.Tariff;
+import com.winemall.settings.delivery.DeliveryZone;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,8 @@
 package com.winemall.settings;
+import com.winemall.settings.payment.OnlineMethod;
+import com.winemall.settings.payment.OfferedMethod;
+import com.winemall.settings.installation.InvalidSettingException;
+import com.winemall.settings.payment.BankAccount;
 
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;

@@ -1,4 +1,6 @@
 package com.winemall.settings;
+import com.winemall.settings.installation.LegalDirectory;
+import com.winemall.settings.installation.InvalidSettingException;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

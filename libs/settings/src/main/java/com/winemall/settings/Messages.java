@@ -1,4 +1,5 @@
 package com.winemall.settings;
+import com.winemall.settings.wine.WineTitles;
 
 import static java.time.temporal.ChronoField.DAY_OF_MONTH;
 

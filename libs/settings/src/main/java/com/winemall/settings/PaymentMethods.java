@@ -1,4 +1,7 @@
 package com.winemall.settings;
+import com.winemall.settings.payment.OnlineMethod;
+import com.winemall.settings.payment.OfferedMethod;
+import com.winemall.settings.payment.BankAccount;
 
 import com.winemall.contracts.PaymentMethod;
 import java.time.Duration;

@@ -1,4 +1,5 @@
 package com.winemall.settings;
+import com.winemall.settings.installation.InvalidSettingException;
 
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;

@@ -1,4 +1,5 @@
 package com.winemall.settings;
+import com.winemall.settings.payment.OfferedMethod;
 
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.Language;

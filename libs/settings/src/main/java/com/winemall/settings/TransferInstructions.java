@@ -1,4 +1,5 @@
 package com.winemall.settings;
+import com.winemall.settings.payment.BankAccount;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.TransferReference;

@@ -1,4 +1,5 @@
 package com.winemall.settings;
+import com.winemall.settings.delivery.VatRateChange;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;

@@ -1,5 +1,4 @@
-/// Shared settings and their validation at startup. An application refuses to start with an invalid
-/// or unknown setting, and prints what the operator has to change.
+/// The merchant's settings: [ShopSettings] has one [Section] for each subject.
 @NullMarked
 package com.winemall.settings;
 

@@ -1,4 +1,5 @@
 package com.winemall.settings;
+import com.winemall.settings.installation.InvalidSettingException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,9 +1,13 @@
 package com.winemall.settings;
+import com.winemall.settings.payment.OnlineMethod;
+import com.winemall.settings.payment.OfferedMethod;
+import com.winemall.settings.installation.InvalidSettingException;
+import com.winemall.settings.payment.BankAccount;
 
 import static com.winemall.contracts.PaymentMethod.AT_PICKUP;
 import static com.winemall.contracts.PaymentMethod.PROVIDER;
 import static com.winemall.contracts.PaymentMethod.TRANSFER;
-import static com.winemall.settings.OfferedMethod.toAll;
+import static com.winemall.settings.payment.OfferedMethod.toAll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,4 +1,5 @@
 package com.winemall.settings;
+import com.winemall.settings.payment.BankAccount;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -2,7 +2,7 @@ package com.winemall.notification.alert;
 
 import com.winemall.notification.email.EmailQueryRepository;
 import com.winemall.notification.staff.AdministratorNoticeJob;
-import com.winemall.settings.GatewayErrorsReport;
+import com.winemall.settings.http.GatewayErrorsReport;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.monitoring.AlertApi;

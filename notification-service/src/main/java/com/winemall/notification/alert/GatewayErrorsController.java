@@ -1,6 +1,6 @@
 package com.winemall.notification.alert;
 
-import com.winemall.settings.GatewayErrorsReport;
+import com.winemall.settings.http.GatewayErrorsReport;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;
 import org.springframework.http.HttpStatus;

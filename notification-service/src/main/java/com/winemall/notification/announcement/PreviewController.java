@@ -6,7 +6,7 @@ import com.winemall.notification.email.Email;
 import com.winemall.notification.email.EmailRepository;
 import com.winemall.notification.template.EmailPreviewRenderer;
 import com.winemall.notification.template.RequestedLanguage;
-import com.winemall.settings.ShopUrl;
+import com.winemall.settings.installation.ShopUrl;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ValidEmailAddress;
 import io.swagger.v3.oas.annotations.Operation;

@@ -6,8 +6,8 @@ import static com.winemall.notification.NotificationProblem.UNKNOWN_TOPIC;
 import static com.winemall.starter.web.CommonProblem.INVALID_REQUEST;
 import static com.winemall.starter.web.CommonProblem.SERVICE_UNAVAILABLE;
 
-import com.winemall.settings.InvalidSettingException;
-import com.winemall.settings.LocalMall;
+import com.winemall.settings.installation.InvalidSettingException;
+import com.winemall.settings.installation.LocalMall;
 import com.winemall.starter.web.ProblemException;
 import java.io.IOException;
 import java.net.URI;

@@ -6,7 +6,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.CustomerId;
 import com.winemall.notification.content.EmailKind;
 import com.winemall.notification.content.PersonalField;
-import com.winemall.settings.RetentionPeriods;
+import com.winemall.settings.installation.RetentionPeriods;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import java.time.Clock;

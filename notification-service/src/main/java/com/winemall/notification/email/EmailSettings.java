@@ -1,7 +1,7 @@
 package com.winemall.notification.email;
 
 import com.winemall.contracts.Language;
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.settings.ShopSettings;
 import com.winemall.starter.secret.Secret;
 import jakarta.validation.constraints.DecimalMax;

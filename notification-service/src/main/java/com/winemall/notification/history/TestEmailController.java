@@ -9,7 +9,7 @@ import com.winemall.notification.email.EmailRepository;
 import com.winemall.notification.email.SendingLimitCache;
 import com.winemall.notification.email.SendingLimitCache.AccountStatus;
 import com.winemall.notification.template.RequestedLanguage;
-import com.winemall.settings.Providers;
+import com.winemall.settings.installation.Providers;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ValidEmailAddress;

@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.winemall.contracts.EmailSyntax;
 import com.winemall.notification.email.EmailSettings;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import java.io.UncheckedIOException;

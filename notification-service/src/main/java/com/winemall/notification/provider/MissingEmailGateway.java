@@ -1,6 +1,6 @@
 package com.winemall.notification.provider;
 
-import com.winemall.settings.Providers;
+import com.winemall.settings.installation.Providers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;

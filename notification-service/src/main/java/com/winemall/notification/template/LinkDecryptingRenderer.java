@@ -4,7 +4,7 @@ import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.sending.ClaimedEmail;
 import com.winemall.notification.sending.EmailRenderer;
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.starter.secret.LinkTokenCipher;
 import org.springframework.context.annotation.Primary;
 import org.springframework.stereotype.Component;

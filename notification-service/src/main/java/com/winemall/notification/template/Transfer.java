@@ -2,7 +2,7 @@ package com.winemall.notification.template;
 
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.provider.Attachment;
-import com.winemall.settings.BankAccount;
+import com.winemall.settings.payment.BankAccount;
 import com.winemall.settings.ShopSettings;
 import com.winemall.settings.TransferInstructions;
 import com.winemall.starter.web.pictures.QrCode;

@@ -9,7 +9,7 @@ import com.winemall.notification.content.Quantity;
 import com.winemall.notification.content.TimeOfDay;
 import com.winemall.settings.Messages;
 import com.winemall.settings.ShopCurrency;
-import com.winemall.settings.WineTitles;
+import com.winemall.settings.wine.WineTitles;
 import java.math.BigDecimal;
 import java.text.NumberFormat;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.notification.content.StaffEmail.WebhookFailing;
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.SecretCipher;

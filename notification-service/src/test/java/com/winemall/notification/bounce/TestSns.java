@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
 import com.winemall.notification.bounce.SnsMessageVerifier.FeedbackSettings;
-import com.winemall.settings.LocalMall;
+import com.winemall.settings.installation.LocalMall;
 import com.winemall.test.TestClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -17,7 +17,7 @@ import com.winemall.notification.content.OfferEmail;
 import com.winemall.notification.content.OrderEmail;
 import com.winemall.notification.email.Addressee.Customer;
 import com.winemall.notification.email.EmailQueryRepository.EmailSummary;
-import com.winemall.settings.RetentionPeriods;
+import com.winemall.settings.installation.RetentionPeriods;
 import com.winemall.starter.web.Paging;
 import com.winemall.test.NeedsBackends;
 import com.winemall.test.TestClock;

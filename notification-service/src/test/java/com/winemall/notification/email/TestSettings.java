@@ -4,7 +4,7 @@ import com.winemall.settings.InitialSettings;
 import com.winemall.settings.Merchant;
 import com.winemall.settings.ShopCurrency;
 import com.winemall.settings.ShopSettings;
-import com.winemall.settings.ShopUrl;
+import com.winemall.settings.installation.ShopUrl;
 import java.util.HashMap;
 import java.util.Map;
 import org.springframework.boot.context.properties.bind.Binder;

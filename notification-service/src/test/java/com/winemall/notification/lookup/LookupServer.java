@@ -5,7 +5,7 @@ import com.sun.net.httpserver.HttpServer;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.clients.api.WineLookup;
 import com.winemall.starter.monitoring.AlertApi.ActiveAlerts;

@@ -2,7 +2,7 @@ package com.winemall.notification.template;
 
 import com.winemall.notification.email.EmailSettings;
 import com.winemall.notification.email.TestSettings;
-import com.winemall.settings.ShopUrl;
+import com.winemall.settings.installation.ShopUrl;
 import java.util.Map;
 import org.springframework.mock.env.MockEnvironment;
 

@@ -8,7 +8,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.notification.email.EmailSettings;
 import com.winemall.notification.email.TestSettings;
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import java.io.IOException;
 import java.util.Base64;

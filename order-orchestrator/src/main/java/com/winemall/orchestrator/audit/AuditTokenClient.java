@@ -1,6 +1,6 @@
 package com.winemall.orchestrator.audit;
 
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.clients.api.AuditorApi;

@@ -1,8 +1,8 @@
 package com.winemall.orchestrator.databases;
 
-import com.winemall.settings.BackupSettings;
+import com.winemall.settings.installation.BackupSettings;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.TrialMode;
+import com.winemall.settings.installation.TrialMode;
 import com.winemall.starter.jobs.GaugePoller;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,6 +1,6 @@
 package com.winemall.orchestrator.databases;
 
-import com.winemall.settings.BackupSettings;
+import com.winemall.settings.installation.BackupSettings;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;

@@ -17,7 +17,7 @@ import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.orchestrator.audit.rules.OrderRule;
 import com.winemall.orchestrator.audit.rules.ReadModelRule;
 import com.winemall.orchestrator.audit.rules.SagaFactReader;
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;

@@ -13,7 +13,7 @@ import com.winemall.order.banktransfers.files.BankStatement;
 import com.winemall.order.banktransfers.files.BankStatement.Item;
 import com.winemall.order.banktransfers.files.StatementError;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.settings.BankAccount;
+import com.winemall.settings.payment.BankAccount;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;

@@ -2,9 +2,9 @@ package com.winemall.order.providers;
 
 import com.winemall.order.orders.core.payments.PaymentProvider;
 import com.winemall.order.orders.core.payments.PaymentProvider.LedgerUnavailableException;
-import com.winemall.settings.ProviderStatus;
-import com.winemall.settings.ProviderStatus.State;
-import com.winemall.settings.Providers;
+import com.winemall.settings.installation.ProviderStatus;
+import com.winemall.settings.installation.ProviderStatus.State;
+import com.winemall.settings.installation.Providers;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;

@@ -1,7 +1,7 @@
 package com.winemall.order.providers;
 
 import com.winemall.order.orders.core.payments.PaymentMode;
-import com.winemall.settings.Providers;
+import com.winemall.settings.installation.Providers;
 import java.util.function.Supplier;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;

@@ -7,7 +7,7 @@ import com.winemall.firstcome.pool.ItemKey;
 import com.winemall.order.orders.payments.SalePaymentMethodLookup;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
-import com.winemall.settings.OfferedMethod;
+import com.winemall.settings.payment.OfferedMethod;
 import com.winemall.starter.database.commit.AfterCommit;
 import com.winemall.starter.database.pubsub.ChannelListener;
 import com.winemall.starter.database.pubsub.PostgresPubSub;

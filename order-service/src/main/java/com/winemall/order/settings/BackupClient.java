@@ -1,7 +1,7 @@
 package com.winemall.order.settings;
 
-import com.winemall.settings.BackupSettings;
-import com.winemall.settings.TrialMode;
+import com.winemall.settings.installation.BackupSettings;
+import com.winemall.settings.installation.TrialMode;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.clients.api.BackupLookupApi;

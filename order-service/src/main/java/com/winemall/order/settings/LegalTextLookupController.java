@@ -1,7 +1,7 @@
 package com.winemall.order.settings;
 
 import com.winemall.contracts.LocalizedText;
-import com.winemall.settings.LegalDirectory;
+import com.winemall.settings.installation.LegalDirectory;
 import com.winemall.settings.LegalFiles;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.CommonProblem;

@@ -11,7 +11,7 @@ import com.winemall.order.settings.SettingsHistoryRepository.SettingsChange;
 import com.winemall.settings.Languages;
 import com.winemall.settings.PrescribedNotice;
 import com.winemall.settings.ShopSettings;
-import com.winemall.settings.TrialMode;
+import com.winemall.settings.installation.TrialMode;
 import com.winemall.starter.web.ProblemException;
 import java.util.EnumSet;
 import java.util.List;

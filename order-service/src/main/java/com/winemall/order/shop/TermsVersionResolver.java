@@ -1,6 +1,6 @@
 package com.winemall.order.shop;
 
-import com.winemall.settings.LegalDirectory;
+import com.winemall.settings.installation.LegalDirectory;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.starter.web.ProblemException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package com.winemall.order.live;
 
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.test.TestTokens;
 import java.net.URI;
 import java.net.http.HttpClient;

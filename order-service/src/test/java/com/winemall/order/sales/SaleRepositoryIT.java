@@ -23,7 +23,7 @@ import com.winemall.order.sales.core.sale.SaleKind;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.core.sale.Shrinkage;
 import com.winemall.order.sales.core.sale.Tier;
-import com.winemall.settings.OfferedMethod;
+import com.winemall.settings.payment.OfferedMethod;
 import com.winemall.tokens.Grade;
 import java.time.Duration;
 import java.time.Instant;

@@ -15,7 +15,7 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TestResponse;
 import com.winemall.order.providers.stripe.StripeStub;
-import com.winemall.settings.Providers;
+import com.winemall.settings.installation.Providers;
 import com.winemall.test.TestClock;
 import java.io.IOException;
 import java.time.Duration;

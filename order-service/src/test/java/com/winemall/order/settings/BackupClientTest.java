@@ -3,8 +3,8 @@ package com.winemall.order.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.settings.BackupSettings;
-import com.winemall.settings.TrialMode;
+import com.winemall.settings.installation.BackupSettings;
+import com.winemall.settings.installation.TrialMode;
 import com.winemall.starter.clients.Instances;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.web.ProblemException;

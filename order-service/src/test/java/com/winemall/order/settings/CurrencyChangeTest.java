@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.DeliveryPrice;
 import com.winemall.settings.DeliveryOffer;
-import com.winemall.settings.DeliveryZone;
+import com.winemall.settings.delivery.DeliveryZone;
 import com.winemall.settings.InitialSettings;
 import com.winemall.settings.ShopSettings;
 import com.winemall.starter.clients.api.StoredAmount;

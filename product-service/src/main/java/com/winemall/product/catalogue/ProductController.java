@@ -10,7 +10,7 @@ import com.winemall.product.stock.OpenOrderRepository;
 import com.winemall.product.wine.NewProduct;
 import com.winemall.product.wine.Product;
 import com.winemall.product.wine.WineStatus;
-import com.winemall.settings.MicroCacheRequest;
+import com.winemall.settings.http.MicroCacheRequest;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;

@@ -1,6 +1,6 @@
 package com.winemall.product.wine;
 
-import com.winemall.settings.Gtin;
+import com.winemall.settings.wine.Gtin;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

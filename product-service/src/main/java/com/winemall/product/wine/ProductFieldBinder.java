@@ -1,6 +1,6 @@
 package com.winemall.product.wine;
 
-import com.winemall.settings.Gtin;
+import com.winemall.settings.wine.Gtin;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
 import jakarta.validation.Validator;

@@ -42,7 +42,7 @@ import com.winemall.order.orders.core.rules.OfflinePaymentRules;
 import com.winemall.order.orders.core.rules.OrderSettings;
 import com.winemall.product.stock.core.Hold.State;
 import com.winemall.settings.ConsumerLaw;
-import com.winemall.settings.Tariff;
+import com.winemall.settings.delivery.Tariff;
 import com.winemall.settings.TimesToPay;
 import com.winemall.settings.Vat;
 import com.winemall.simulation.SimulatedProvider.Card;

@@ -6,7 +6,7 @@ import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.contracts.user.UserEvent.GuestEmailCorrected;
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.involvement.StaffInvolvement;
 import com.winemall.starter.messaging.Outgoing;

@@ -1,7 +1,7 @@
 package com.winemall.user.identity;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.settings.ProviderStatus;
+import com.winemall.settings.installation.ProviderStatus;
 import java.util.Map;
 
 /// An agency that identifies people by their phone or a certificate.

@@ -1,7 +1,7 @@
 package com.winemall.user.identity;
 
-import com.winemall.settings.ProviderStatus;
-import com.winemall.settings.Providers;
+import com.winemall.settings.installation.ProviderStatus;
+import com.winemall.settings.installation.Providers;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;

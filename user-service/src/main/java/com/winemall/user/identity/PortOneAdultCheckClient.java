@@ -1,10 +1,10 @@
 package com.winemall.user.identity;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.settings.InvalidSettingException;
-import com.winemall.settings.ProviderStatus;
-import com.winemall.settings.ProviderStatus.State;
-import com.winemall.settings.Providers;
+import com.winemall.settings.installation.InvalidSettingException;
+import com.winemall.settings.installation.ProviderStatus;
+import com.winemall.settings.installation.ProviderStatus.State;
+import com.winemall.settings.installation.Providers;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.HttpTimeouts;

@@ -1,8 +1,8 @@
 package com.winemall.user.identity;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.settings.ProviderStatus;
-import com.winemall.settings.Providers;
+import com.winemall.settings.installation.ProviderStatus;
+import com.winemall.settings.installation.Providers;
 import com.winemall.starter.IdGenerator;
 import java.time.Clock;
 import java.util.Map;

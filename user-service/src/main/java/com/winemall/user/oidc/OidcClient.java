@@ -2,7 +2,7 @@ package com.winemall.user.oidc;
 
 import static java.util.Objects.requireNonNull;
 
-import com.winemall.settings.ShopUrl;
+import com.winemall.settings.installation.ShopUrl;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.Sha256;
 import com.winemall.starter.web.HttpTimeouts;

@@ -1,6 +1,6 @@
 package com.winemall.user.oidc;
 
-import com.winemall.settings.ShopUrl;
+import com.winemall.settings.installation.ShopUrl;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.secret.KeyCipher;

@@ -2,7 +2,7 @@ package com.winemall.user.oidc;
 
 import static java.util.Objects.requireNonNullElse;
 
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import com.winemall.user.oidc.LoginSettings.ProviderSettings;
 import java.util.List;

@@ -18,7 +18,7 @@ import com.webauthn4j.data.client.Origin;
 import com.webauthn4j.data.client.challenge.DefaultChallenge;
 import com.webauthn4j.server.ServerProperty;
 import com.winemall.contracts.CustomerId;
-import com.winemall.settings.ShopUrl;
+import com.winemall.settings.installation.ShopUrl;
 import com.winemall.starter.web.SecurityLog;
 import java.net.URI;
 import java.util.Base64;

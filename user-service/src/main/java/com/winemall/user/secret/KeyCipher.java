@@ -2,7 +2,7 @@ package com.winemall.user.secret;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import java.security.GeneralSecurityException;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;

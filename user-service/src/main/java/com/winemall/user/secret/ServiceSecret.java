@@ -1,6 +1,6 @@
 package com.winemall.user.secret;
 
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.SecretSetting;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package com.winemall.user.token;
 
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.starter.clients.api.AuditorApi;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.SecretSetting;

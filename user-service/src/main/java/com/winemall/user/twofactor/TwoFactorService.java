@@ -1,8 +1,8 @@
 package com.winemall.user.twofactor;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.settings.LocalMall;
-import com.winemall.settings.Providers;
+import com.winemall.settings.installation.LocalMall;
+import com.winemall.settings.installation.Providers;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;

@@ -3,7 +3,7 @@ package com.winemall.user.admin;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import com.winemall.user.admin.FirstAdministratorInitializer.AdminSettings;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static com.winemall.user.Api.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.nimbusds.jwt.SignedJWT;
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.starter.secret.Sha256;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.settings.InvalidSettingException;
-import com.winemall.settings.ProviderStatus;
+import com.winemall.settings.installation.InvalidSettingException;
+import com.winemall.settings.installation.ProviderStatus;
 import com.winemall.starter.secret.Secret;
 import com.winemall.test.ScriptedServer;
 import com.winemall.user.identity.AdultCheck.Result.Identified;

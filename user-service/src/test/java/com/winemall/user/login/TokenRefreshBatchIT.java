@@ -2,7 +2,7 @@ package com.winemall.user.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.Sha256;
 import com.winemall.test.TestClock;

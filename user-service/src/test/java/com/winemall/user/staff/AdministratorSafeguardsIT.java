@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.SecurityChange;
 import com.winemall.contracts.user.LinkRequest.SecurityChangeMade;
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.tokens.KeyExchange;

@@ -5,7 +5,7 @@ import static com.winemall.user.Api.bearer;
 import static com.winemall.user.Api.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.settings.Providers;
+import com.winemall.settings.installation.Providers;
 import com.winemall.test.TestClock;
 import com.winemall.tokens.Role;
 import com.winemall.user.Api;

@@ -12,7 +12,7 @@ import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.FirstComeSettings;
 import com.winemall.firstcome.pool.Lot;
 import com.winemall.firstcome.postgres.LotteryRepository;
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.starter.secret.SecretSetting;
 import com.winemall.tokens.Es256;
 import java.nio.charset.StandardCharsets;

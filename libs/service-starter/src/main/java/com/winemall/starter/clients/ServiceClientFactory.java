@@ -1,6 +1,6 @@
 package com.winemall.starter.clients;
 
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;

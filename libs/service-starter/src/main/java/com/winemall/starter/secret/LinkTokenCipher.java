@@ -1,6 +1,6 @@
 package com.winemall.starter.secret;
 
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 
 /// Encrypts a link token in transit from user-service to the email body. The token grants access to
 /// an account, and would otherwise be readable in the outbox, in Kafka, in dead letters, in the

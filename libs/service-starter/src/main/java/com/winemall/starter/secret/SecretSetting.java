@@ -1,7 +1,7 @@
 package com.winemall.starter.secret;
 
-import com.winemall.settings.InvalidSettingException;
-import com.winemall.settings.SecretRules;
+import com.winemall.settings.installation.InvalidSettingException;
+import com.winemall.settings.installation.SecretRules;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 

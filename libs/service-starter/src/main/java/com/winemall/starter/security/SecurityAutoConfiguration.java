@@ -2,7 +2,7 @@ package com.winemall.starter.security;
 
 import static org.springframework.security.config.Customizer.withDefaults;
 
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemWriter;
 import com.winemall.tokens.Role;

@@ -1,6 +1,6 @@
 package com.winemall.starter.web;
 
-import com.winemall.settings.Backpressure;
+import com.winemall.settings.http.Backpressure;
 import java.util.Map;
 
 /// Rejects a request with 503 on purpose, usually because a concurrency limit is reached. The

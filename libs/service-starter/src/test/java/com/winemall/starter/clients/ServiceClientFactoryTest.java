@@ -3,7 +3,7 @@ package com.winemall.starter.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.test.ScriptedServer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

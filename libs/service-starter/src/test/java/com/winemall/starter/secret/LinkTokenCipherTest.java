@@ -3,7 +3,7 @@ package com.winemall.starter.secret;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.env.MockEnvironment;
 

@@ -3,7 +3,7 @@ package com.winemall.starter.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.starter.Http;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;

@@ -3,7 +3,7 @@ package com.winemall.notification.provider.ses;
 import com.winemall.notification.email.EmailSettings;
 import com.winemall.notification.provider.EmailGateway;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.Providers;
+import com.winemall.settings.installation.Providers;
 import java.time.Duration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;

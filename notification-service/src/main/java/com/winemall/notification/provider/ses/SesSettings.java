@@ -1,7 +1,7 @@
 package com.winemall.notification.provider.ses;
 
-import com.winemall.settings.InvalidSettingException;
-import com.winemall.settings.Providers;
+import com.winemall.settings.installation.InvalidSettingException;
+import com.winemall.settings.installation.Providers;
 import jakarta.validation.constraints.NotBlank;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package com.winemall.notification.provider.smtp;
 
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;

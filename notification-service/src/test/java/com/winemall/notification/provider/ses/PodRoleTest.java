@@ -9,7 +9,7 @@ import com.winemall.notification.email.EmailId;
 import com.winemall.notification.email.TestSettings;
 import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.SendResult;
-import com.winemall.settings.Providers;
+import com.winemall.settings.installation.Providers;
 import com.winemall.test.ScriptedServer;
 import java.io.IOException;
 import java.nio.file.Files;

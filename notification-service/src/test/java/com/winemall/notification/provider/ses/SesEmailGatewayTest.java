@@ -13,7 +13,7 @@ import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.notification.provider.ses.SesServer.Response;
 import com.winemall.settings.Merchant;
-import com.winemall.settings.Providers;
+import com.winemall.settings.installation.Providers;
 import com.winemall.settings.ShopSettings;
 import java.net.URI;
 import java.util.List;

@@ -11,7 +11,7 @@ import com.winemall.notification.provider.Attachment;
 import com.winemall.notification.provider.EmailGateway;
 import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.SendResult;
-import com.winemall.settings.Providers;
+import com.winemall.settings.installation.Providers;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Repricing;
 import com.winemall.settings.Messages;
 import com.winemall.settings.ShopCurrency;
-import com.winemall.settings.WineTitles;
+import com.winemall.settings.wine.WineTitles;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import com.winemall.audit.Check;
 import com.winemall.audit.ComputedInvariant;
 import com.winemall.audit.Violation;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.VatArea;
+import com.winemall.settings.delivery.VatArea;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.Objects;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package com.winemall.order.fulfilment.address;
 
 import com.winemall.order.orders.core.rules.OrderSettings;
-import com.winemall.settings.PostalCodeFormat;
+import com.winemall.settings.delivery.PostalCodeFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package com.winemall.order.fulfilment.address;
 
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.HttpTimeouts;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.joining;
 import com.samskivert.mustache.Escapers;
 import com.samskivert.mustache.Mustache;
 import com.winemall.order.orders.core.fulfilment.PostalCodes;
-import com.winemall.settings.Palette;
+import com.winemall.settings.colours.Palette;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;

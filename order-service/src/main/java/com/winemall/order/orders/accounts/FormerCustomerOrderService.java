@@ -8,7 +8,7 @@ import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.changes.OrderNoteRepository;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.queries.BuyerRepository;
-import com.winemall.settings.RetentionPeriods;
+import com.winemall.settings.installation.RetentionPeriods;
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;

@@ -5,7 +5,7 @@ import com.winemall.order.orders.core.fulfilment.Store;
 import com.winemall.order.orders.core.rules.OrderSettings;
 import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.OrderAccess;
-import com.winemall.settings.BankAccount;
+import com.winemall.settings.payment.BankAccount;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.TransferInstructions;
 import com.winemall.starter.web.Caller;

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.payments;
 
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.settings.OfferedMethod;
+import com.winemall.settings.payment.OfferedMethod;
 import com.winemall.starter.web.ProblemException;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;

@@ -6,7 +6,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.payments.PaymentProvider;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.OfferedMethod;
+import com.winemall.settings.payment.OfferedMethod;
 import com.winemall.starter.web.ProblemException;
 import java.util.List;
 import java.util.Map;

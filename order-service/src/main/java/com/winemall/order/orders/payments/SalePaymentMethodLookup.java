@@ -1,7 +1,7 @@
 package com.winemall.order.orders.payments;
 
 import com.winemall.contracts.SaleId;
-import com.winemall.settings.OfferedMethod;
+import com.winemall.settings.payment.OfferedMethod;
 import java.util.List;
 
 /// Looks up a sale's payment methods, without a dependency on the sales module.

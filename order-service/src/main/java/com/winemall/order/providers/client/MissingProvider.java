@@ -3,7 +3,7 @@ package com.winemall.order.providers.client;
 import com.winemall.order.orders.core.payments.Charge;
 import com.winemall.order.orders.core.payments.PaymentProvider;
 import com.winemall.order.orders.core.payments.PaymentToken;
-import com.winemall.settings.Providers;
+import com.winemall.settings.installation.Providers;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;

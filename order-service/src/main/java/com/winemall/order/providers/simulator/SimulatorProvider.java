@@ -9,7 +9,7 @@ import com.winemall.order.orders.core.payments.PaymentToken;
 import com.winemall.order.providers.client.ProviderClient;
 import com.winemall.order.providers.client.ProviderClient.Response;
 import com.winemall.order.providers.client.ProviderGuard;
-import com.winemall.settings.Providers;
+import com.winemall.settings.installation.Providers;
 import com.winemall.starter.secret.SecretSetting;
 import com.winemall.starter.secret.WebhookSigner;
 import java.net.URI;

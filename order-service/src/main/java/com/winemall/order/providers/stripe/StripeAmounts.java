@@ -1,6 +1,6 @@
 package com.winemall.order.providers.stripe;
 
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import java.math.BigDecimal;
 import java.util.Currency;
 import java.util.Locale;

@@ -7,7 +7,7 @@ import com.stripe.param.PaymentIntentCreateParams.PaymentMethodOptions;
 import com.stripe.param.PaymentIntentCreateParams.PaymentMethodOptions.Card;
 import com.stripe.param.PaymentIntentCreateParams.PaymentMethodOptions.Klarna;
 import com.stripe.param.PaymentIntentCreateParams.PaymentMethodOptions.Paypal;
-import com.winemall.settings.OnlineMethod;
+import com.winemall.settings.payment.OnlineMethod;
 import java.util.List;
 
 /// The offered payment methods, as Stripe's API and its Payment Element need them.

@@ -11,7 +11,7 @@ import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.shares.AllocationBalances;
 import com.winemall.order.sales.web.AllocationStatus;
-import com.winemall.settings.OfferedMethod;
+import com.winemall.settings.payment.OfferedMethod;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

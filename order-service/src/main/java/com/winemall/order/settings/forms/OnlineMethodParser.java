@@ -1,6 +1,6 @@
 package com.winemall.order.settings.forms;
 
-import com.winemall.settings.OnlineMethod;
+import com.winemall.settings.payment.OnlineMethod;
 import com.winemall.starter.web.ProblemException;
 import java.util.List;
 import java.util.Locale;

@@ -5,7 +5,7 @@ import com.winemall.contracts.Language;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.payments.PaymentMethodForm;
 import com.winemall.settings.AgeRule;
-import com.winemall.settings.BankAccount;
+import com.winemall.settings.payment.BankAccount;
 import com.winemall.settings.Branding;
 import com.winemall.settings.ContentPages;
 import com.winemall.settings.ContentPages.ContentPage;

@@ -1,11 +1,11 @@
 package com.winemall.order.settings.forms;
 
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.DeliveryZone;
-import com.winemall.settings.PostalCodeFormat;
-import com.winemall.settings.PostalCodeRange;
-import com.winemall.settings.Tariff;
-import com.winemall.settings.VatArea;
+import com.winemall.settings.delivery.DeliveryZone;
+import com.winemall.settings.delivery.PostalCodeFormat;
+import com.winemall.settings.delivery.PostalCodeRange;
+import com.winemall.settings.delivery.Tariff;
+import com.winemall.settings.delivery.VatArea;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;

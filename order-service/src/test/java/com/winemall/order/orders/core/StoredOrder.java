@@ -55,7 +55,7 @@ import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.order.orders.core.rules.OrderSettings;
 import com.winemall.order.orders.core.rules.WithdrawalRules;
 import com.winemall.settings.ConsumerLaw;
-import com.winemall.settings.Tariff;
+import com.winemall.settings.delivery.Tariff;
 import com.winemall.settings.TimesToPay;
 import com.winemall.settings.Vat;
 import java.time.Duration;

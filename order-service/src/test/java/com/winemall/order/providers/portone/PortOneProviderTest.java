@@ -37,7 +37,7 @@ import com.winemall.order.orders.core.payments.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.payments.PaymentProvider.Voided;
 import com.winemall.order.orders.core.payments.PaymentToken;
 import com.winemall.order.providers.client.TestGuard;
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import com.winemall.test.ScriptedServer;
 import com.winemall.test.TestClock;

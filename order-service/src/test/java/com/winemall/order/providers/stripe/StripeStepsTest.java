@@ -25,7 +25,7 @@ import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundSteps;
 import com.winemall.order.providers.client.TestGuard;
 import com.winemall.settings.InitialSettings;
-import com.winemall.settings.ShopUrl;
+import com.winemall.settings.installation.ShopUrl;
 import com.winemall.starter.secret.Secret;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package com.winemall.order.settings.forms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.settings.OnlineMethod;
+import com.winemall.settings.payment.OnlineMethod;
 import com.winemall.starter.web.ProblemException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import com.winemall.product.imports.text.Places;
 import com.winemall.product.imports.text.WordParser;
 import com.winemall.product.wine.Barcode;
 import com.winemall.product.wine.Translations;
-import com.winemall.settings.Gtin;
+import com.winemall.settings.wine.Gtin;
 import com.winemall.spreadsheets.MappedFile;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -5,8 +5,8 @@ import static com.winemall.wholeshop.compose.ComposedMall.SEPARATE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import com.winemall.settings.KnownSetting;
-import com.winemall.settings.KnownSettings;
+import com.winemall.settings.installation.KnownSetting;
+import com.winemall.settings.installation.KnownSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package com.winemall.starter.database.migrations;
 
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Detects a database with an ASCII-only locale. In it, `ilike` does not find "Échezeaux" by

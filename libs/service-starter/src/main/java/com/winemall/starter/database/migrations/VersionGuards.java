@@ -1,6 +1,6 @@
 package com.winemall.starter.database.migrations;
 
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,6 +1,6 @@
 package com.winemall.starter.web.idempotency;
 
-import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.starter.secret.SecretCipher;
 import com.winemall.starter.secret.Sha256;
 import com.winemall.starter.web.Caller;

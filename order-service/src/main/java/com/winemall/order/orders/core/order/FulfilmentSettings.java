@@ -5,7 +5,7 @@ import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.Store;
 import com.winemall.order.orders.core.fulfilment.StoreId;
 import com.winemall.settings.ShopSettings;
-import com.winemall.settings.Tariff;
+import com.winemall.settings.delivery.Tariff;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

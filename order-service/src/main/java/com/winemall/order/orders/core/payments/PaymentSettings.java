@@ -1,6 +1,6 @@
 package com.winemall.order.orders.core.payments;
 
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;

@@ -1,6 +1,6 @@
 package com.winemall.order.orders.core.pricing;
 
-import com.winemall.settings.DeliveryZone;
+import com.winemall.settings.delivery.DeliveryZone;
 import com.winemall.settings.Vat;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

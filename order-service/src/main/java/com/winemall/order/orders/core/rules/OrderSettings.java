@@ -11,7 +11,7 @@ import com.winemall.order.orders.core.pricing.VatRate;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.TimesToPay;
 import com.winemall.settings.Vat;
-import com.winemall.settings.VatArea;
+import com.winemall.settings.delivery.VatArea;
 import java.time.Instant;
 import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;

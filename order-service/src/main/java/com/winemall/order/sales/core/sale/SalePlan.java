@@ -3,7 +3,7 @@ package com.winemall.order.sales.core.sale;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.ProductId;
-import com.winemall.settings.OfferedMethod;
+import com.winemall.settings.payment.OfferedMethod;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import static com.winemall.order.orders.core.StoredOrder.PAYMENTS;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import org.junit.jupiter.api.Test;
 
 class PaymentSettingsTest {

@@ -47,7 +47,7 @@ import com.winemall.order.orders.core.refunds.WithdrawalPeriod;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.PickupOffer.PickupStore;
-import com.winemall.settings.Tariff;
+import com.winemall.settings.delivery.Tariff;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;

@@ -42,7 +42,7 @@ import com.winemall.order.orders.core.order.Placement;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.pricing.Bill;
 import com.winemall.order.orders.core.pricing.LineItem;
-import com.winemall.settings.Tariff;
+import com.winemall.settings.delivery.Tariff;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -63,10 +63,10 @@ import com.winemall.order.orders.core.rules.ReinstatementRules.Outcome.NotPossib
 import com.winemall.order.orders.core.rules.ReinstatementRules.Outcome.Placed;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.order.providers.InMemoryPaymentProvider;
-import com.winemall.settings.DeliveryZone;
-import com.winemall.settings.Tariff;
+import com.winemall.settings.delivery.DeliveryZone;
+import com.winemall.settings.delivery.Tariff;
 import com.winemall.settings.Vat;
-import com.winemall.settings.VatRateChange;
+import com.winemall.settings.delivery.VatRateChange;
 import com.winemall.starter.web.Caller;
 import com.winemall.tokens.Role;
 import java.math.BigDecimal;

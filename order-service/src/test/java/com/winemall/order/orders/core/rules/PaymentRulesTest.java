@@ -47,7 +47,7 @@ import com.winemall.order.orders.core.payments.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.payments.PaymentProvider.Voided;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.refunds.Refund;
-import com.winemall.settings.Tariff;
+import com.winemall.settings.delivery.Tariff;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -28,7 +28,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.payments.PaymentProvider;
 import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.rules.ReplacementRules.Outcome;
-import com.winemall.settings.Tariff;
+import com.winemall.settings.delivery.Tariff;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

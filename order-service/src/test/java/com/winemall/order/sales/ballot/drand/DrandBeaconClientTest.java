@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import com.winemall.order.sales.core.sale.Beacon;
-import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.installation.InvalidSettingException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -40,7 +40,7 @@ import com.winemall.order.sales.core.sale.SaleKind;
 import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.sale.SaleStatus;
-import com.winemall.settings.OfferedMethod;
+import com.winemall.settings.payment.OfferedMethod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,0 +1,5 @@
+/// Delivery zones with their postal codes, rates and VAT.
+@NullMarked
+package com.winemall.settings.delivery;
+
+import org.jspecify.annotations.NullMarked;
