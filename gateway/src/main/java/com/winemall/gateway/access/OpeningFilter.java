@@ -2,8 +2,8 @@ package com.winemall.gateway.access;
 
 import com.winemall.gateway.server.GatewayProblem;
 import com.winemall.gateway.server.ProblemWriter;
-import com.winemall.settings.http.CataloguePaths;
 import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.http.CataloguePaths;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;

@@ -1,7 +1,7 @@
 package com.winemall.contracts;
-import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,7 +30,8 @@ public record PriceTerms(
         List<Wine> wines,
         List<Rule> rules,
         List<MixedCase> cases,
-        @Nullable PromoCodeTerms promoCode) implements PriceTermsBuilder.With {
+        @Nullable PromoCodeTerms promoCode)
+        implements PriceTermsBuilder.With {
 
     public static final PriceTerms NONE = new PriceTerms(List.of(), List.of(), List.of());
 
@@ -219,8 +220,8 @@ public record PriceTerms(
     /// @param quantity the number of cases ordered
     /// @param parts the units of each wine in one case
     @RecordBuilder
-    public record MixedCase(
-            UUID id, LocalizedText name, long price, int quantity, List<Part> parts) implements PriceTermsMixedCaseBuilder.With {
+    public record MixedCase(UUID id, LocalizedText name, long price, int quantity, List<Part> parts)
+            implements PriceTermsMixedCaseBuilder.With {
 
         public MixedCase {
             parts = List.copyOf(parts);

@@ -1,7 +1,7 @@
 package com.winemall.contracts;
-import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// An order line with the title and price that the wine had when its stock was reserved.
@@ -15,7 +15,8 @@ public record PricedLine(
         LocalizedText title,
         long unitPrice,
         int quantity,
-        @Nullable Integer packSize) implements PricedLineBuilder.With {
+        @Nullable Integer packSize)
+        implements PricedLineBuilder.With {
 
     /// Creates a line of single bottles.
     public PricedLine(ProductId productId, LocalizedText title, long unitPrice, int quantity) {

@@ -1,7 +1,7 @@
 package com.winemall.settings;
-import com.winemall.settings.colours.Palette;
 
 import com.winemall.contracts.LocalizedText;
+import com.winemall.settings.colours.Palette;
 import org.jspecify.annotations.Nullable;
 
 /// The branding settings.

@@ -1,7 +1,7 @@
 package com.winemall.settings;
-import com.winemall.settings.delivery.Tariff;
-import com.winemall.settings.delivery.DeliveryZone;
 
+import com.winemall.settings.delivery.DeliveryZone;
+import com.winemall.settings.delivery.Tariff;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

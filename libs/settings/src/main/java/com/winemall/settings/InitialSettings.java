@@ -1,13 +1,13 @@
 package com.winemall.settings;
-import com.winemall.settings.payment.OnlineMethod;
-import com.winemall.settings.payment.OfferedMethod;
-import com.winemall.settings.installation.InvalidSettingException;
-import com.winemall.settings.payment.BankAccount;
 
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.settings.PickupOffer.PickupStore;
+import com.winemall.settings.installation.InvalidSettingException;
+import com.winemall.settings.payment.BankAccount;
+import com.winemall.settings.payment.OfferedMethod;
+import com.winemall.settings.payment.OnlineMethod;
 import java.time.ZoneId;
 import java.util.Currency;
 import java.util.List;

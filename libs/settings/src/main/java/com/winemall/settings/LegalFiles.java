@@ -1,11 +1,11 @@
 package com.winemall.settings;
-import com.winemall.settings.installation.LegalDirectory;
-import com.winemall.settings.installation.InvalidSettingException;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.settings.installation.InvalidSettingException;
+import com.winemall.settings.installation.LegalDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

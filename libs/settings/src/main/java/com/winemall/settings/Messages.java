@@ -1,10 +1,10 @@
 package com.winemall.settings;
-import com.winemall.settings.wine.WineTitles;
 
 import static java.time.temporal.ChronoField.DAY_OF_MONTH;
 
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.settings.wine.WineTitles;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.util.Locale;

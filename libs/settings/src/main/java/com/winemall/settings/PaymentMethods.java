@@ -1,9 +1,9 @@
 package com.winemall.settings;
-import com.winemall.settings.payment.OnlineMethod;
-import com.winemall.settings.payment.OfferedMethod;
-import com.winemall.settings.payment.BankAccount;
 
 import com.winemall.contracts.PaymentMethod;
+import com.winemall.settings.payment.BankAccount;
+import com.winemall.settings.payment.OfferedMethod;
+import com.winemall.settings.payment.OnlineMethod;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package com.winemall.settings;
-import com.winemall.settings.installation.InvalidSettingException;
 
+import com.winemall.settings.installation.InvalidSettingException;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.time.Duration;

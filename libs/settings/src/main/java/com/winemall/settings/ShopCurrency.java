@@ -1,6 +1,6 @@
 package com.winemall.settings;
-import com.winemall.settings.installation.InvalidSettingException;
 
+import com.winemall.settings.installation.InvalidSettingException;
 import java.math.BigDecimal;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;

@@ -1,9 +1,9 @@
 package com.winemall.settings;
-import com.winemall.settings.payment.OfferedMethod;
 
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.PaymentMethod;
+import com.winemall.settings.payment.OfferedMethod;
 import java.time.ZoneId;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package com.winemall.settings;
-import com.winemall.settings.payment.BankAccount;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.TransferReference;
+import com.winemall.settings.payment.BankAccount;
 import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package com.winemall.settings;
-import com.winemall.settings.delivery.VatRateChange;
 
+import com.winemall.settings.delivery.VatRateChange;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;

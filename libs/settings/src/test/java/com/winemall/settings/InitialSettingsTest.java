@@ -1,10 +1,10 @@
 package com.winemall.settings;
-import com.winemall.settings.installation.InvalidSettingException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.Language;
+import com.winemall.settings.installation.InvalidSettingException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,4 @@
 package com.winemall.settings;
-import com.winemall.settings.payment.OnlineMethod;
-import com.winemall.settings.payment.OfferedMethod;
-import com.winemall.settings.installation.InvalidSettingException;
-import com.winemall.settings.payment.BankAccount;
 
 import static com.winemall.contracts.PaymentMethod.AT_PICKUP;
 import static com.winemall.contracts.PaymentMethod.PROVIDER;
@@ -12,6 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.CustomerGroupId;
+import com.winemall.settings.installation.InvalidSettingException;
+import com.winemall.settings.payment.BankAccount;
+import com.winemall.settings.payment.OfferedMethod;
+import com.winemall.settings.payment.OnlineMethod;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

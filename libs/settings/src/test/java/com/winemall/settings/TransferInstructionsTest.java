@@ -1,9 +1,9 @@
 package com.winemall.settings;
-import com.winemall.settings.payment.BankAccount;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.settings.payment.BankAccount;
 import java.util.Currency;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package com.winemall.spreadsheets;
-import io.soabase.recordbuilder.core.RecordBuilder;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 ///   if only titles count
 @RecordBuilder
 public record ImportField(
-        String name, boolean isRequired, List<String> titles, @Nullable Shape shape) implements ImportFieldBuilder.With {
+        String name, boolean isRequired, List<String> titles, @Nullable Shape shape)
+        implements ImportFieldBuilder.With {
 
     /// A file cannot be imported unless a column is chosen for this field. Its cells may be empty.
     public static ImportField required(String name, String... titles) {

@@ -1,6 +1,6 @@
 package com.winemall.spreadsheets;
-import io.soabase.recordbuilder.core.RecordBuilder;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /// The fields of one kind of import.
@@ -16,7 +16,8 @@ public record ImportLayout(
         String name,
         List<ImportField> fields,
         boolean rejectsLostLetters,
-        boolean asksAboutCancelledRows) implements ImportLayoutBuilder.With {
+        boolean asksAboutCancelledRows)
+        implements ImportLayoutBuilder.With {
 
     public static ImportLayout of(String name, ImportField... fields) {
         return new ImportLayout(name, List.of(fields), true, false);

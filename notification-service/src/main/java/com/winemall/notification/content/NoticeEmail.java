@@ -1,10 +1,10 @@
 package com.winemall.notification.content;
-import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.starter.clients.api.SaleStory;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

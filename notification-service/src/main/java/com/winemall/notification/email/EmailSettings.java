@@ -1,8 +1,8 @@
 package com.winemall.notification.email;
 
 import com.winemall.contracts.Language;
-import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.settings.ShopSettings;
+import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import jakarta.validation.constraints.DecimalMax;
 import jakarta.validation.constraints.DecimalMin;

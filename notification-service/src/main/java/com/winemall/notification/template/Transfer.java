@@ -2,9 +2,9 @@ package com.winemall.notification.template;
 
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.provider.Attachment;
-import com.winemall.settings.payment.BankAccount;
 import com.winemall.settings.ShopSettings;
 import com.winemall.settings.TransferInstructions;
+import com.winemall.settings.payment.BankAccount;
 import com.winemall.starter.web.pictures.QrCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

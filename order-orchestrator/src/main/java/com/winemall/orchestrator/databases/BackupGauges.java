@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.databases;
 
-import com.winemall.settings.installation.BackupSettings;
 import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.installation.BackupSettings;
 import com.winemall.settings.installation.TrialMode;
 import com.winemall.starter.jobs.GaugePoller;
 import io.micrometer.core.instrument.Gauge;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.orchestrator.OrchestratorServiceTest;
-import com.winemall.settings.installation.BackupSettings;
 import com.winemall.settings.InitialSettings;
 import com.winemall.settings.Opening;
+import com.winemall.settings.installation.BackupSettings;
 import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.settings.installation.TrialMode;
 import com.winemall.starter.jobs.GaugePoller;

@@ -1,6 +1,4 @@
 package com.winemall.orchestrator.saga;
-import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.PriceRequest;
 
 import static com.winemall.orchestrator.OtherServices.committed;
 import static com.winemall.orchestrator.OtherServices.couponReturned;
@@ -24,10 +22,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.DeliveryPrice;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
+import com.winemall.contracts.PriceRequest;
 import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.PromoCodeProblem;
@@ -122,7 +122,8 @@ class DeciderTest {
         var order = anOrder().withPriceRequest(request).withAgreedPriceTerms(PriceTerms.NONE);
         var owner = new CustomerId(new UUID(0, 77));
 
-        var claimed = event(started(order), new OrderEvent.OrderClaimed(order.orderId(), 2, owner, NOON));
+        var claimed =
+                event(started(order), new OrderEvent.OrderClaimed(order.orderId(), 2, owner, NOON));
 
         assertThat(claimed.saga().order().customerId()).isEqualTo(owner);
         assertThat(claimed.saga().order().priceRequest()).isEqualTo(request);

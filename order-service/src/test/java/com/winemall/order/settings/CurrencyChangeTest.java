@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.DeliveryPrice;
 import com.winemall.settings.DeliveryOffer;
-import com.winemall.settings.delivery.DeliveryZone;
 import com.winemall.settings.InitialSettings;
 import com.winemall.settings.ShopSettings;
+import com.winemall.settings.delivery.DeliveryZone;
 import com.winemall.starter.clients.api.StoredAmount;
 import com.winemall.starter.web.ProblemException;
 import java.util.ArrayList;

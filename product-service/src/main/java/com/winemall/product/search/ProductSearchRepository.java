@@ -1,9 +1,9 @@
 package com.winemall.product.search;
-import com.winemall.starter.database.jdbc.RecordMapper;
 
 import com.winemall.product.catalogue.ProductQueryRepository;
 import com.winemall.product.wine.Product;
 import com.winemall.product.wine.Translations;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import java.time.Instant;

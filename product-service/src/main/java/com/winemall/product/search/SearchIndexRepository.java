@@ -1,9 +1,9 @@
 package com.winemall.product.search;
-import com.winemall.starter.database.jdbc.RecordMapper;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.product.wine.Barcode;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -248,8 +248,13 @@ class SeveralWinesPagesIT extends ShoppingTest {
         var entry =
                 eventually().until(() -> customer.entryIn(ballot), it -> it.body().has("orderId"));
         var order = customer.orderOf(entry).awaitStatus("NOTPAYED");
-        shop.advanceClockTo(order.paymentDueAt().plusSeconds(1));
-        order.awaitStatus("TIMEOUT");
+        customer.awaitEmails("PAYMENT_REQUEST");
+        // A winner's deadline moves when order-service learns that the email was sent.
+        eventually()
+                .until(() -> {
+                    shop.advanceClockTo(order.paymentDueAt().plusSeconds(1));
+                    return order.status().equals("TIMEOUT");
+                });
         refreshAccessToken(customer.login());
 
         open(ballot);

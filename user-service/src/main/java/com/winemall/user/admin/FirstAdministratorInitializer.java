@@ -1,7 +1,7 @@
 package com.winemall.user.admin;
 
-import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.settings.Languages;
+import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.settings.installation.LocalMall;
 import com.winemall.starter.secret.Secret;
 import com.winemall.tokens.Role;

@@ -1,5 +1,4 @@
 package com.winemall.contracts.order;
-import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.Bottles;
@@ -20,6 +19,7 @@ import com.winemall.contracts.Repricing;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.WithdrawalReason;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

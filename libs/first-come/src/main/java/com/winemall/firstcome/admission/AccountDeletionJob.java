@@ -1,10 +1,10 @@
 package com.winemall.firstcome.admission;
-import com.winemall.starter.database.jdbc.RecordMapper;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.firstcome.pool.LeaveResult;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.LeasedJob;
 import java.time.Clock;
 import java.time.Duration;

@@ -38,7 +38,8 @@ public final class AccessRules {
     /// is only for read-only operations whose controller distinguishes staff from the owner.
     public static final String ANY_TOKEN = "**";
 
-    /// The gateway and the services, which send one of the [com.winemall.settings.installation.ServiceKeys].
+    /// The gateway and the services, which send one of the
+    /// [com.winemall.settings.installation.ServiceKeys].
     public static final String SERVICE = "SERVICE";
 
     /// The first matching rule decides, so the rules are in the order in which Spring MVC prefers

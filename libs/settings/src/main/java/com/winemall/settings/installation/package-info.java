@@ -1,4 +1,5 @@
-/// The operator's settings. An application refuses to start with an invalid or unknown one, and prints what has to change.
+/// The operator's settings. An application refuses to start with an invalid or unknown one, and
+/// prints what has to change.
 @NullMarked
 package com.winemall.settings.installation;
 

@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.saga.web;
-import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.CancelReason;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,8 @@ record TimelineEntry(
         String detail,
         @Nullable Long amount,
         @Nullable Integer bottles,
-        @Nullable Boolean superseded) implements TimelineEntryBuilder.With {
+        @Nullable Boolean superseded)
+        implements TimelineEntryBuilder.With {
 
     static TimelineEntry of(
             Instant at,

@@ -1,8 +1,8 @@
 package com.winemall.order.invoices.document;
-import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.Language;
 import com.winemall.contracts.PaymentMethod;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.Currency;
@@ -166,7 +166,8 @@ public record Invoice(
             long unitPrice,
             long amount,
             long vat,
-            @Nullable List<InMixedCase> mixedCases) implements InvoiceLineBuilder.With {
+            @Nullable List<InMixedCase> mixedCases)
+            implements InvoiceLineBuilder.With {
 
         public static Line wine(
                 String title, int packSize, int units, long unitPrice, long amount, long vat) {
@@ -182,9 +183,7 @@ public record Invoice(
         }
 
         public Line in(List<InMixedCase> cases) {
-            return cases.isEmpty()
-                    ? this
-                    : withMixedCases(cases);
+            return cases.isEmpty() ? this : withMixedCases(cases);
         }
 
         public long net() {

@@ -1,10 +1,10 @@
 package com.winemall.order.orders.accounts;
-import com.winemall.starter.database.jdbc.RecordMapper;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

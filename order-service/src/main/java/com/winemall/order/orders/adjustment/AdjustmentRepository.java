@@ -11,7 +11,6 @@ import com.winemall.starter.database.jdbc.SqlTable;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 

@@ -4,7 +4,6 @@ import com.winemall.contracts.OrderId;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 

@@ -1,5 +1,4 @@
 package com.winemall.order.orders.limits;
-import com.winemall.starter.database.jdbc.RecordMapper;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
@@ -10,6 +9,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.PromoCode;
 import com.winemall.order.orders.core.order.Order;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package com.winemall.order.settings.forms;
 
-import com.winemall.settings.payment.BankAccount;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.installation.InvalidSettingException;
+import com.winemall.settings.payment.BankAccount;
 import org.apache.commons.validator.routines.IBANValidator;
 import org.apache.commons.validator.routines.checkdigit.IBANCheckDigit;
 import org.springframework.boot.context.event.ApplicationStartedEvent;

@@ -1,9 +1,9 @@
 package com.winemall.product.imports.columns;
-import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.product.imports.columns.ColumnReading.ReadingOption;
 import com.winemall.product.imports.sheet.ImportRemark;
 import com.winemall.starter.secret.Sha256;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -25,7 +25,8 @@ public record Question(
         @Nullable String word,
         List<ReadingOption> options,
         @Nullable String presumed,
-        boolean isProven) implements QuestionBuilder.With {
+        boolean isProven)
+        implements QuestionBuilder.With {
 
     /// The word says nothing about the field.
     static final String NONE = "NONE";

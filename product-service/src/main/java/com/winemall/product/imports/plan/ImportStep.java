@@ -1,9 +1,9 @@
 package com.winemall.product.imports.plan;
-import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.product.wine.WineStatus;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
 /// @param cells the cells of a new wine, or the cells that change; an empty cell removes a value
 @RecordBuilder
 public record ImportStep(
-        int row, ProductId id, boolean isNew, boolean hasId, Map<String, String> cells) implements ImportStepBuilder.With {
+        int row, ProductId id, boolean isNew, boolean hasId, Map<String, String> cells)
+        implements ImportStepBuilder.With {
 
     /// Returns a step that comes from no row of a list.
     public static ImportStep change(ProductId id, Map<String, String> cells) {

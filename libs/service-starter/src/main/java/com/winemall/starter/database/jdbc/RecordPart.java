@@ -1,6 +1,6 @@
 package com.winemall.starter.database.jdbc;
-import io.soabase.recordbuilder.core.RecordBuilder;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.sql.ResultSet;

@@ -1,11 +1,11 @@
 package com.winemall.order.orders.core.billing;
-import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.pricing.BillingBasis;
 import com.winemall.order.orders.core.pricing.LineItem;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 ///   missing through the shop's fault
 @Internal
 @RecordBuilder
-public record UnitTotals(long counted, int bottles, long price, long priceWithoutCoupon) implements UnitTotalsBuilder.With {
+public record UnitTotals(long counted, int bottles, long price, long priceWithoutCoupon)
+        implements UnitTotalsBuilder.With {
 
     static final UnitTotals NONE = new UnitTotals(0, 0, 0, 0);
 
@@ -58,9 +59,7 @@ public record UnitTotals(long counted, int bottles, long price, long priceWithou
     }
 
     UnitTotals withCouponFrom(long minimum) {
-        return counted < minimum
-                ? withPrice(priceWithoutCoupon)
-                : this;
+        return counted < minimum ? withPrice(priceWithoutCoupon) : this;
     }
 
     public long deliveryAt(DeliveryRate rate) {

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.core.fulfilment;
-import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.CustomerId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,8 @@ public record Pickup(
         Instant collectBy,
         int wrongCodes,
         @Nullable Instant pausedUntil,
-        @Nullable Collection collection) implements PickupBuilder.With {
+        @Nullable Collection collection)
+        implements PickupBuilder.With {
 
     public static final int WRONG_CODES_MAX = 5;
     public static final Duration PAUSE = Duration.ofMinutes(10);

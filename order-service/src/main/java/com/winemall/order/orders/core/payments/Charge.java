@@ -1,7 +1,7 @@
 package com.winemall.order.orders.core.payments;
-import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.OrderId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// One attempt to pay an order. The provider keeps one payment intent per order, so a retry cannot
@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// @param attempt the attempt number, starting at 1
 /// @param reference the provider's own id of the payment; null until the provider has sent one
 @RecordBuilder
-public record Charge(OrderId orderId, long amount, int attempt, @Nullable String reference) implements ChargeBuilder.With {
+public record Charge(OrderId orderId, long amount, int attempt, @Nullable String reference)
+        implements ChargeBuilder.With {
 
     /// Returns an operation's idempotency key. Each authorisation attempt has its own; every other
     /// operation happens once per order.

@@ -1,8 +1,8 @@
 package com.winemall.order.orders.core.payments;
-import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 
 /// An order's latest payment extension request.
@@ -12,7 +12,8 @@ import java.time.Instant;
 /// @param paymentDueAt the requested deadline
 @RecordBuilder
 public record PaymentExtension(
-        OrderId orderId, int number, int granted, Status status, Instant paymentDueAt) implements PaymentExtensionBuilder.With {
+        OrderId orderId, int number, int granted, Status status, Instant paymentDueAt)
+        implements PaymentExtensionBuilder.With {
 
     public static PaymentExtension first(OrderId orderId, Instant paymentDueAt) {
         return new PaymentExtension(orderId, 1, 0, Status.REQUESTED, paymentDueAt);

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.core.payments;
-import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.OrderId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
@@ -92,7 +92,8 @@ public interface PaymentProvider {
             long amount,
             long refunded,
             PaymentMode mode,
-            @Nullable String reference) implements PaymentProviderLedgerEntryBuilder.With {
+            @Nullable String reference)
+            implements PaymentProviderLedgerEntryBuilder.With {
 
         public LedgerEntry(
                 OrderId orderId,
@@ -303,7 +304,8 @@ public interface PaymentProvider {
             String reason,
             @Nullable Instant respondBy,
             Instant openedAt,
-            boolean refundable) implements PaymentProviderDisputeBuilder.With {
+            boolean refundable)
+            implements PaymentProviderDisputeBuilder.With {
 
         /// Creates a dispute of a provider that has no inquiries.
         public Dispute(

@@ -1,11 +1,11 @@
 package com.winemall.order.orders.core.pricing;
-import io.soabase.recordbuilder.core.RecordBuilder;
 
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Objects;
 
@@ -13,7 +13,8 @@ import java.util.Objects;
 ///
 /// @param lines the order lines. Until stock is reserved, they have no names and the amounts are 0
 @RecordBuilder
-public record Bill(List<LineItem> lines, long subtotal, long discount, long deliveryCost) implements BillBuilder.With {
+public record Bill(List<LineItem> lines, long subtotal, long discount, long deliveryCost)
+        implements BillBuilder.With {
 
     public Bill {
         lines = List.copyOf(lines);

@@ -289,7 +289,8 @@ public record BillingBasis(
             int removedByShop,
             int refunded,
             int refundedOnRequest,
-            long goodwill) implements BillingBasisLineBuilder.With {
+            long goodwill)
+            implements BillingBasisLineBuilder.With {
 
         private static Line of(LineItem item) {
             return new Line(
@@ -320,7 +321,11 @@ public record BillingBasis(
         }
 
         private Line without(int units, int byCustomer, boolean isPaid) {
-            return with().kept(kept - units).removedByShop(removedByShop + units - byCustomer).refunded(refunded + (isPaid ? units : 0)).refundedOnRequest(refundedOnRequest + (isPaid ? byCustomer : 0)).build();
+            return with().kept(kept - units)
+                    .removedByShop(removedByShop + units - byCustomer)
+                    .refunded(refunded + (isPaid ? units : 0))
+                    .refundedOnRequest(refundedOnRequest + (isPaid ? byCustomer : 0))
+                    .build();
         }
 
         private Line plusGoodwill(long amount) {

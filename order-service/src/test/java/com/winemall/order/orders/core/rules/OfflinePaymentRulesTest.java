@@ -63,9 +63,9 @@ import com.winemall.order.orders.core.rules.ReinstatementRules.Outcome.NotPossib
 import com.winemall.order.orders.core.rules.ReinstatementRules.Outcome.Placed;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.order.providers.InMemoryPaymentProvider;
+import com.winemall.settings.Vat;
 import com.winemall.settings.delivery.DeliveryZone;
 import com.winemall.settings.delivery.Tariff;
-import com.winemall.settings.Vat;
 import com.winemall.settings.delivery.VatRateChange;
 import com.winemall.starter.web.Caller;
 import com.winemall.tokens.Role;
