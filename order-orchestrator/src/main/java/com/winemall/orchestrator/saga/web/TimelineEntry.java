@@ -53,10 +53,6 @@ record TimelineEntry(
                 null);
     }
 
-    TimelineEntry withReason(CancelReason reason) {
-        return of(at, code, data, reason, detail);
-    }
-
     TimelineEntry followedBy(String sentence) {
         return of(at, code, data, reason, detail + " " + sentence);
     }
