@@ -1,6 +1,7 @@
 package com.winemall.product.stock.core;
 
 import com.winemall.audit.order.RestoreStock;
+import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
@@ -137,6 +138,7 @@ public final class StockBatch {
     public ExtensionReply handle(ExtendHold command) {
         if (command.despiteBackorders() && command.until().isAfter(now)) {
             reservations.renewExpired(command.orderId(), command.until());
+            endIfExpired(command.orderId());
         }
         var lines = holds.notReleased(command.orderId());
         if (lines.isEmpty() || !lines.stream().allMatch(hold -> canExtend(hold, command))) {
@@ -292,10 +294,7 @@ public final class StockBatch {
             if (lines.stream().anyMatch(hold -> hold.state() instanceof State.SoldAtPos)) {
                 return new StockSoldAtPos(command.commandId(), command.orderId());
             }
-            // A late extension would renew an expired hold, and a duplicate command then sell it.
-            if (lines.stream().anyMatch(hold -> hold.state() instanceof State.Expired)) {
-                lines.forEach(returns::endHold);
-            }
+            endIfExpired(command.orderId());
             return new StockCommitRejected(command.commandId(), command.orderId());
         }
         for (var hold : lines) {
@@ -309,6 +308,15 @@ public final class StockBatch {
             }
         }
         return new StockCommitted(command.commandId(), command.orderId());
+    }
+
+    /// Makes a rejection final. Otherwise a late or duplicate extension could renew the expired
+    /// hold, and a duplicate of the rejected command would then succeed.
+    private void endIfExpired(OrderId orderId) {
+        var lines = holds.notReleased(orderId);
+        if (lines.stream().anyMatch(hold -> hold.state() instanceof State.Expired)) {
+            lines.forEach(returns::endHold);
+        }
     }
 
     private Stock stock(ProductId productId) {

@@ -439,6 +439,19 @@ class StockBatchTest {
     }
 
     @Test
+    void a_rejected_renewal_stays_rejected_when_the_units_are_free_again() {
+        stocks.put(ALMAVIVA, 5);
+        reserve(order(1), units(ALMAVIVA, 4));
+        now = NOON.plus(HOLD);
+        reserve(order(2), units(ALMAVIVA, 5));
+        assertThat(grantTime(order(1))).isInstanceOf(HoldNotExtended.class);
+
+        release(order(2), units(ALMAVIVA, 5));
+
+        assertThat(grantTime(order(1))).isInstanceOf(HoldNotExtended.class);
+    }
+
+    @Test
     void a_rejected_commit_stays_rejected_after_a_late_extension() {
         stocks.put(ALMAVIVA, 5);
         reserve(order(1), units(ALMAVIVA, 4));
