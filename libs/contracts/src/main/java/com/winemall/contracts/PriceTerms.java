@@ -46,10 +46,6 @@ public record PriceTerms(
         this(wines, rules, cases, null);
     }
 
-    public PriceTerms with(PromoCodeTerms redeemed) {
-        return withPromoCode(redeemed);
-    }
-
     /// Returns whether there is an automatic discount or a mixed case.
     public boolean offersSavings() {
         return !(rules.isEmpty() && cases.isEmpty());

@@ -1448,7 +1448,7 @@ final class Samples {
                         null,
                         null,
                         null,
-                        terms.with(new PromoCodeTerms(10, null, WineSelection.ALL, false)),
+                        terms.withPromoCode(new PromoCodeTerms(10, null, WineSelection.ALL, false)),
                         List.of(MARGAUX)));
     }
 

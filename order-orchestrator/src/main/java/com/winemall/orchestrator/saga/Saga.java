@@ -213,7 +213,7 @@ public record Saga(
         Reservation withPromoCode(
                 @Nullable List<ProductId> eligible, @Nullable PromoCodeTerms code) {
             return with().promoCodeEligibleProductIds(eligible)
-                    .priceTerms(code == null ? priceTerms : terms().with(code))
+                    .priceTerms(code == null ? priceTerms : terms().withPromoCode(code))
                     .build();
         }
     }

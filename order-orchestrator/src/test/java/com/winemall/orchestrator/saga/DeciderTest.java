@@ -209,7 +209,7 @@ class DeciderTest {
                         new CouponRedeemed(command, order.orderId(), discount, null, null, terms));
 
         assertThat(outcome(decision, OrderCompleted.class).priceTerms())
-                .isEqualTo(hasTerms ? PriceTerms.NONE.with(terms) : null);
+                .isEqualTo(hasTerms ? PriceTerms.NONE.withPromoCode(terms) : null);
     }
 
     @Test

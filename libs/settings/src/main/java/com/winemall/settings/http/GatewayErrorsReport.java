@@ -3,7 +3,7 @@ package com.winemall.settings.http;
 import java.time.Duration;
 
 /// The request with which a gateway tells notification-service that its error rate is high (ADR
-/// 27). It is a `POST` without a body, and needs a [service key]`ServiceKeys`.
+/// 27). It is a `POST` without a body, and needs one of the `ServiceKeys`.
 public final class GatewayErrorsReport {
 
     public static final String PATH = "/alerts/gateway-errors";

@@ -86,18 +86,18 @@ public final class RecordMapper<R extends Record> implements RowMapper<R> {
 
     /// @param component its name, or as much of its path as makes it unique, such as `vat.zone`
     public RecordMapper<R> rename(String component, String column) {
-        return change(component, it -> it.named(column));
+        return change(component, it -> it.withColumn(column));
     }
 
     /// Writes a collection as `jsonb` instead of an array, or a `String` that holds JSON as
     /// `jsonb`.
     public RecordMapper<R> json(String component) {
-        return change(component, Leaf::asJson);
+        return change(component, it -> it.withIsJson(true));
     }
 
     /// Stores this value, such as an empty list, as null, and reads null as this value.
     public RecordMapper<R> nullFor(String component, Object value) {
-        return change(component, it -> it.nullFor(value));
+        return change(component, it -> it.withWhenNull(value));
     }
 
     private RecordMapper<R> change(String component, UnaryOperator<Leaf> change) {

@@ -120,18 +120,6 @@ sealed interface RecordPart {
                     null);
         }
 
-        Leaf named(String name) {
-            return withColumn(name);
-        }
-
-        Leaf asJson() {
-            return withIsJson(true);
-        }
-
-        Leaf nullFor(Object value) {
-            return withWhenNull(value);
-        }
-
         Group flattened() {
             return Group.of(
                     component.getType(),
