@@ -3,9 +3,9 @@ package com.winemall.coupon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.PromoCodeTerms;
-import com.winemall.contracts.WineSelection;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
+import com.winemall.contracts.pricing.PromoCodeTerms;
+import com.winemall.contracts.pricing.WineSelection;
 import com.winemall.contracts.reply.CouponReply.CouponRedeemed;
 import com.winemall.coupon.redemption.CouponCommandHandler;
 import com.winemall.test.AddedColumns;

@@ -3,8 +3,8 @@ package com.winemall.coupon;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
+import com.winemall.contracts.pricing.PromoCode;
 
 /// The saga's commands, for tests of redemptions.
 public final class Commands {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.coupon.claim.Claim;
 import com.winemall.coupon.claim.ClaimOutcome;
 import com.winemall.coupon.claim.ClaimService;

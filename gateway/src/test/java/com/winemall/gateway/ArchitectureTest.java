@@ -23,7 +23,7 @@ class ArchitectureTest {
                     .consideringOnlyDependenciesInLayers()
                     .ensureAllClassesAreContainedInArchitectureIgnoring("com.winemall.gateway")
                     .layer("frontend")
-                    .definedBy("com.winemall.gateway.frontend")
+                    .definedBy("com.winemall.gateway.frontend..")
                     .layer("websocket")
                     .definedBy("com.winemall.gateway.websocket")
                     .layer("batching")
@@ -34,10 +34,14 @@ class ArchitectureTest {
                     .definedBy("com.winemall.gateway.overload")
                     .layer("access")
                     .definedBy("com.winemall.gateway.access")
+                    .layer("ratelimit")
+                    .definedBy("com.winemall.gateway.ratelimit")
                     .layer("routing")
                     .definedBy("com.winemall.gateway.routing")
                     .layer("server")
                     .definedBy("com.winemall.gateway.server")
+                    .layer("client")
+                    .definedBy("com.winemall.gateway.client")
                     .whereLayer("frontend")
                     .mayNotBeAccessedByAnyLayer()
                     .whereLayer("websocket")
@@ -53,7 +57,11 @@ class ArchitectureTest {
                             "frontend", "websocket", "batching", "cache", "overload")
                     .whereLayer("routing")
                     .mayOnlyBeAccessedByLayers(
-                            "frontend", "websocket", "batching", "cache", "overload", "access");
+                            "frontend", "websocket", "batching", "cache", "overload", "access")
+                    .whereLayer("ratelimit")
+                    .mayOnlyAccessLayers("client")
+                    .whereLayer("client")
+                    .mayNotAccessAnyLayer();
 
     @Test
     void the_modules_use_only_what_they_declare() {

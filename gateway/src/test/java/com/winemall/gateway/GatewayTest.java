@@ -1,6 +1,6 @@
 package com.winemall.gateway;
 
-import com.winemall.gateway.access.BucketsTimeout;
+import com.winemall.gateway.ratelimit.BucketsTimeout;
 import com.winemall.test.NeedsBackends;
 import com.winemall.test.TestClock;
 import java.lang.annotation.ElementType;

@@ -178,7 +178,7 @@ class OverloadIT {
                         load.countEntry(at("10.0.%d.%d".formatted(i / 250, i % 250)), response));
     }
 
-    private static com.winemall.gateway.server.Client at(String address) {
-        return new com.winemall.gateway.server.Client(null, InetAddress.ofLiteral(address));
+    private static com.winemall.gateway.client.Client at(String address) {
+        return new com.winemall.gateway.client.Client(null, InetAddress.ofLiteral(address));
     }
 }

@@ -195,7 +195,7 @@ class WaitingRoomIT {
         var pass = passFor(visitor, ticket);
         for (int i = 0; i < 6_000; i++) {
             var address = InetAddress.ofLiteral("10.0.0." + i % 250);
-            load.countEntry(new com.winemall.gateway.server.Client(null, address), entries);
+            load.countEntry(new com.winemall.gateway.client.Client(null, address), entries);
         }
 
         assertThat(visitor.get("/api/products", "Cookie", ticket).status()).isEqualTo(503);

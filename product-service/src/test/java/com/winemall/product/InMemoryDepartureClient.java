@@ -1,7 +1,7 @@
 package com.winemall.product;
 
 import com.winemall.product.pos.DepartureClient;
-import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
+import com.winemall.starter.clients.api.order.DepartureLookupApi.Departure;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

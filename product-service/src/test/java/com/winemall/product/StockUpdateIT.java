@@ -21,7 +21,7 @@ import com.winemall.contracts.topic.Topics;
 import com.winemall.product.stock.OpenOrderRepository;
 import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.product.stock.core.StockCommands;
-import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
+import com.winemall.starter.clients.api.order.DepartureLookupApi.Departure;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;

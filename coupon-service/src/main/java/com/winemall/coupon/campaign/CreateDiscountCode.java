@@ -1,6 +1,6 @@
 package com.winemall.coupon.campaign;
 
-import com.winemall.contracts.WineSelection;
+import com.winemall.contracts.pricing.WineSelection;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;

@@ -1,7 +1,7 @@
 package com.winemall.coupon.campaign;
 
-import com.winemall.contracts.PromoCodeTerms;
-import com.winemall.contracts.WineSelection;
+import com.winemall.contracts.pricing.PromoCodeTerms;
+import com.winemall.contracts.pricing.WineSelection;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package com.winemall.coupon.campaign;
 
 import com.winemall.contracts.CampaignId;
-import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.pricing.PromoCode;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;

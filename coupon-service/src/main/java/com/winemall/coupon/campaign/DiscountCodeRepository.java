@@ -4,7 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CampaignId;
-import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;

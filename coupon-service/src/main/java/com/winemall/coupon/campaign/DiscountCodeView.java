@@ -1,7 +1,7 @@
 package com.winemall.coupon.campaign;
 
 import com.winemall.contracts.CampaignId;
-import com.winemall.contracts.WineSelection;
+import com.winemall.contracts.pricing.WineSelection;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

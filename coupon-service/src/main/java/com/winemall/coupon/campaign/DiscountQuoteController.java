@@ -1,7 +1,7 @@
 package com.winemall.coupon.campaign;
 
-import com.winemall.contracts.PromoCode;
-import com.winemall.contracts.WineSelection;
+import com.winemall.contracts.pricing.PromoCode;
+import com.winemall.contracts.pricing.WineSelection;
 import com.winemall.coupon.CouponApiProblem;
 import com.winemall.coupon.code.CodeAttemptLimiter;
 import com.winemall.starter.web.Caller;

@@ -1,6 +1,6 @@
 package com.winemall.coupon.campaign;
 
-import com.winemall.contracts.WineSelection;
+import com.winemall.contracts.pricing.WineSelection;
 import org.jspecify.annotations.Nullable;
 
 /// The order lines to which a promo code applies.

@@ -1,7 +1,7 @@
 package com.winemall.coupon.campaign;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.WineSelection;
+import com.winemall.contracts.pricing.WineSelection;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
 import java.time.Duration;

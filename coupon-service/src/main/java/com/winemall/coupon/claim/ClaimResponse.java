@@ -1,6 +1,6 @@
 package com.winemall.coupon.claim;
 
-import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.coupon.code.NormalizedCode;
 import org.jspecify.annotations.Nullable;
 

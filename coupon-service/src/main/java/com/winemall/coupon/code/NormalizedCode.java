@@ -1,6 +1,6 @@
 package com.winemall.coupon.code;
 
-import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.pricing.PromoCode;
 import java.security.SecureRandom;
 import java.util.Locale;
 import java.util.Optional;

@@ -2,12 +2,12 @@ package com.winemall.coupon.redemption;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
 import com.winemall.contracts.coupon.CouponCommand.DiscountableLine;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
+import com.winemall.contracts.pricing.PromoCodeProblem;
 import com.winemall.contracts.reply.CouponReply;
 import com.winemall.contracts.reply.CouponReply.CouponChecked;
 import com.winemall.contracts.reply.CouponReply.CouponRedeemed;

@@ -4,11 +4,11 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static java.util.stream.Collectors.toSet;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
+import com.winemall.contracts.pricing.PromoCodeProblem;
 import com.winemall.coupon.campaign.CouponTerms;
 import com.winemall.coupon.campaign.DiscountCodeRepository;
 import com.winemall.coupon.code.NormalizedCode;

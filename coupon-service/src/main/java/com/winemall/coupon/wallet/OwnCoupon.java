@@ -2,7 +2,7 @@ package com.winemall.coupon.wallet;
 
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.coupon.campaign.Discount;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

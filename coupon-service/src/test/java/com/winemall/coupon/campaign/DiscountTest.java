@@ -3,7 +3,7 @@ package com.winemall.coupon.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import com.winemall.contracts.PromoCodeTerms;
+import com.winemall.contracts.pricing.PromoCodeTerms;
 import java.math.BigInteger;
 import java.util.Random;
 import java.util.stream.LongStream;

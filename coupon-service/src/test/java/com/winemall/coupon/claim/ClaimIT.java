@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;
+import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;

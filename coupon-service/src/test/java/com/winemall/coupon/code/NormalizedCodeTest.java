@@ -3,7 +3,7 @@ package com.winemall.coupon.code;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.pricing.PromoCode;
 import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.Set;

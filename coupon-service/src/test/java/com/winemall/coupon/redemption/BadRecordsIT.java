@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
+import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.coupon.CouponServiceTest;

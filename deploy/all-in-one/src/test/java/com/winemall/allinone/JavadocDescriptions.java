@@ -5,7 +5,7 @@ import static io.swagger.v3.oas.models.Components.COMPONENTS_SCHEMAS_REF;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.Language;
 import com.winemall.javadoc.JavadocReader;
-import com.winemall.settings.Languages;
+import com.winemall.settings.language.Languages;
 import io.swagger.v3.core.converter.AnnotatedType;
 import io.swagger.v3.core.converter.ModelConverter;
 import io.swagger.v3.core.converter.ModelConverterContext;

@@ -2,12 +2,12 @@ package com.winemall.allinone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.settings.Section;
-import com.winemall.settings.SettingDefinition;
 import com.winemall.settings.installation.KnownSetting;
 import com.winemall.settings.installation.KnownSettings;
 import com.winemall.settings.installation.Providers;
 import com.winemall.settings.installation.ServiceKeys;
+import com.winemall.settings.sections.Section;
+import com.winemall.settings.sections.SettingDefinition;
 import com.winemall.starter.secret.Secret;
 import java.io.IOException;
 import java.io.UncheckedIOException;

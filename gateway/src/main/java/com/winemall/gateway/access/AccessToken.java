@@ -1,6 +1,6 @@
 package com.winemall.gateway.access;
 
-import com.winemall.gateway.server.Client;
+import com.winemall.gateway.client.Client;
 import com.winemall.tokens.Role;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

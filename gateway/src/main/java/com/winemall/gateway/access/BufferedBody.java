@@ -1,6 +1,6 @@
 package com.winemall.gateway.access;
 
-import com.winemall.gateway.server.Quota;
+import com.winemall.gateway.client.Quota;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.Consumer;

@@ -1,9 +1,9 @@
 package com.winemall.gateway.access;
 
-import com.winemall.gateway.server.Client;
-import com.winemall.gateway.server.ClientAddressResolver;
-import com.winemall.gateway.server.Quota;
-import com.winemall.gateway.server.QuotaFactory;
+import com.winemall.gateway.client.Client;
+import com.winemall.gateway.client.ClientAddressResolver;
+import com.winemall.gateway.client.Quota;
+import com.winemall.gateway.client.QuotaFactory;
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
 import java.net.InetSocketAddress;

@@ -1,7 +1,8 @@
 package com.winemall.gateway.access;
 
-import com.winemall.gateway.access.RateLimiter.Permit;
-import com.winemall.gateway.server.Client;
+import com.winemall.gateway.client.Client;
+import com.winemall.gateway.ratelimit.RateLimiter;
+import com.winemall.gateway.ratelimit.RateLimiter.Permit;
 import com.winemall.gateway.server.GatewayProblem;
 import com.winemall.gateway.server.NettyExchange;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package com.winemall.gateway.access;
 
+import com.winemall.gateway.client.Quota;
+import com.winemall.gateway.client.QuotaExceededException;
+import com.winemall.gateway.client.QuotaFactory;
 import com.winemall.gateway.server.GatewayProblem;
 import com.winemall.gateway.server.ProblemWriter;
-import com.winemall.gateway.server.Quota;
-import com.winemall.gateway.server.QuotaExceededException;
-import com.winemall.gateway.server.QuotaFactory;
 import com.winemall.gateway.server.ServerConfiguration;
 import io.netty.channel.ChannelException;
 import java.util.Locale;

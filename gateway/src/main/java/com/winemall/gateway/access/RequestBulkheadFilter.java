@@ -1,9 +1,9 @@
 package com.winemall.gateway.access;
 
-import com.winemall.gateway.server.Client;
+import com.winemall.gateway.client.Client;
+import com.winemall.gateway.client.Quota;
+import com.winemall.gateway.client.QuotaFactory;
 import com.winemall.gateway.server.NettyExchange;
-import com.winemall.gateway.server.Quota;
-import com.winemall.gateway.server.QuotaFactory;
 import com.winemall.gateway.server.RequestFilter;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;

@@ -1,10 +1,10 @@
 package com.winemall.gateway.access;
 
-import com.winemall.gateway.server.Client;
+import com.winemall.gateway.client.Client;
+import com.winemall.gateway.client.Quota;
+import com.winemall.gateway.client.QuotaFactory;
 import com.winemall.gateway.server.GatewayProblem;
 import com.winemall.gateway.server.ProblemWriter;
-import com.winemall.gateway.server.Quota;
-import com.winemall.gateway.server.QuotaFactory;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.core.Ordered;

@@ -1,6 +1,6 @@
-/// Authentication, CSRF and CORS checks, rate limiting and request size limits. Start with
+/// Authentication, CSRF and CORS checks, and limits on connections and request sizes. Start with
 /// [AuthenticationFilter].
-@ApplicationModule(allowedDependencies = {"routing", "server"})
+@ApplicationModule(allowedDependencies = {"client", "ratelimit", "routing", "server"})
 @NullMarked
 package com.winemall.gateway.access;
 

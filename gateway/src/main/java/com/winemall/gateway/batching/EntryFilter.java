@@ -5,7 +5,7 @@ import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.G
 
 import com.winemall.gateway.access.AccessToken;
 import com.winemall.gateway.access.RequestBodyFilter;
-import com.winemall.gateway.server.Client;
+import com.winemall.gateway.client.Client;
 import com.winemall.gateway.server.GatewayProblem;
 import com.winemall.gateway.server.ProblemWriter;
 import java.util.List;

@@ -1,10 +1,10 @@
 package com.winemall.gateway.batching;
 
+import com.winemall.gateway.client.Quota;
 import com.winemall.gateway.routing.ServiceClient;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
 import com.winemall.gateway.routing.UpstreamService;
-import com.winemall.gateway.server.Quota;
 import com.winemall.settings.installation.Watchdog;
 import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
 import jakarta.annotation.PostConstruct;

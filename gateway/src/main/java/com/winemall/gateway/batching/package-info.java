@@ -1,6 +1,7 @@
 /// Batches sale entries and coupon claims ([EntryService], ADR 51), and token refreshes
 /// ([TokenRefreshRoute]).
-@ApplicationModule(allowedDependencies = {"access", "overload", "routing", "server"})
+@ApplicationModule(
+        allowedDependencies = {"access", "client", "overload", "ratelimit", "routing", "server"})
 @NullMarked
 package com.winemall.gateway.batching;
 

@@ -2,14 +2,14 @@ package com.winemall.gateway.cache;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.winemall.gateway.client.Quota;
+import com.winemall.gateway.client.QuotaFactory;
 import com.winemall.gateway.routing.ServiceClient;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
-import com.winemall.gateway.server.Quota;
-import com.winemall.gateway.server.QuotaFactory;
-import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.http.MicroCacheRequest;
+import com.winemall.settings.law.AdultsOnly;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Map;

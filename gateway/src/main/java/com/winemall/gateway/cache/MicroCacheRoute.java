@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.gateway.access.AccessToken;
 import com.winemall.gateway.access.DirectRouteAuthenticator;
+import com.winemall.gateway.client.QuotaExceededException;
 import com.winemall.gateway.routing.ServiceClient;
 import com.winemall.gateway.server.DirectRoute;
 import com.winemall.gateway.server.NettyExchange;
-import com.winemall.gateway.server.QuotaExceededException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;

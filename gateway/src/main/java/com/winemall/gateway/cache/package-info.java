@@ -1,5 +1,5 @@
 /// The [MicroCache] for responses that are the same for every caller (ADR 12).
-@ApplicationModule(allowedDependencies = {"access", "routing", "server"})
+@ApplicationModule(allowedDependencies = {"access", "client", "routing", "server"})
 @NullMarked
 package com.winemall.gateway.cache;
 

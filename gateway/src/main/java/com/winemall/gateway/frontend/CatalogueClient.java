@@ -1,11 +1,11 @@
 package com.winemall.gateway.frontend;
 
 import com.winemall.gateway.cache.MicroCache;
+import com.winemall.gateway.client.QuotaExceededException;
 import com.winemall.gateway.routing.ServiceClient;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
 import com.winemall.gateway.routing.UpstreamService;
-import com.winemall.gateway.server.QuotaExceededException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,7 @@ import com.winemall.gateway.overload.WaitingRoom;
 import com.winemall.gateway.server.DirectRoute;
 import com.winemall.gateway.server.NettyExchange;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.Languages;
+import com.winemall.settings.language.Languages;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

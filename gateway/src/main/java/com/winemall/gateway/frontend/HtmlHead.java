@@ -1,7 +1,7 @@
 package com.winemall.gateway.frontend;
 
 import com.winemall.contracts.Language;
-import com.winemall.settings.Branding;
+import com.winemall.settings.sections.Branding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

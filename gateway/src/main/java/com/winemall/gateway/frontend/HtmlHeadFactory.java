@@ -1,10 +1,10 @@
 package com.winemall.gateway.frontend;
 
 import com.winemall.contracts.Language;
-import com.winemall.settings.AdultsOnly;
-import com.winemall.settings.Branding;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.Messages;
+import com.winemall.settings.language.Messages;
+import com.winemall.settings.law.AdultsOnly;
+import com.winemall.settings.sections.Branding;
 import com.winemall.settings.wine.Gtin;
 import com.winemall.settings.wine.WineTitles;
 import java.math.BigDecimal;

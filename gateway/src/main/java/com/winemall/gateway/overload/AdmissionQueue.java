@@ -1,8 +1,8 @@
 package com.winemall.gateway.overload;
 
-import com.winemall.gateway.server.Client;
-import com.winemall.gateway.server.Quota;
-import com.winemall.gateway.server.QuotaFactory;
+import com.winemall.gateway.client.Client;
+import com.winemall.gateway.client.Quota;
+import com.winemall.gateway.client.QuotaFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

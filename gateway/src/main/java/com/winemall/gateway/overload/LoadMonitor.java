@@ -1,11 +1,11 @@
 package com.winemall.gateway.overload;
 
 import com.sun.management.OperatingSystemMXBean;
+import com.winemall.gateway.client.Client;
+import com.winemall.gateway.client.Quota;
+import com.winemall.gateway.client.QuotaFactory;
 import com.winemall.gateway.routing.ServiceBulkhead;
-import com.winemall.gateway.server.Client;
 import com.winemall.gateway.server.NettyExchange;
-import com.winemall.gateway.server.Quota;
-import com.winemall.gateway.server.QuotaFactory;
 import com.winemall.gateway.server.RecentDelay;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -3,7 +3,7 @@ package com.winemall.gateway.overload;
 import com.winemall.gateway.access.PublicPaths;
 import com.winemall.gateway.server.NettyExchange;
 import com.winemall.gateway.server.RequestFilter;
-import com.winemall.settings.Branding;
+import com.winemall.settings.sections.Branding;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumMap;

@@ -1,6 +1,6 @@
 package com.winemall.gateway.overload;
 
-import com.winemall.gateway.server.Client;
+import com.winemall.gateway.client.Client;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;

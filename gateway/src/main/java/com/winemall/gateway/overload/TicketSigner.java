@@ -2,7 +2,7 @@ package com.winemall.gateway.overload;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.winemall.gateway.server.Client;
+import com.winemall.gateway.client.Client;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

@@ -2,8 +2,8 @@ package com.winemall.gateway.routing;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.winemall.gateway.server.Client;
-import com.winemall.gateway.server.QuotaFactory;
+import com.winemall.gateway.client.Client;
+import com.winemall.gateway.client.QuotaFactory;
 import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;

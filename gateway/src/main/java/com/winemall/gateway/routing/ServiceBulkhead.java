@@ -1,7 +1,7 @@
 package com.winemall.gateway.routing;
 
-import com.winemall.gateway.server.Client;
-import com.winemall.gateway.server.QuotaFactory;
+import com.winemall.gateway.client.Client;
+import com.winemall.gateway.client.QuotaFactory;
 import com.winemall.gateway.server.RecentDelay;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -2,7 +2,7 @@ package com.winemall.gateway.routing;
 
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR;
 
-import com.winemall.gateway.server.Client;
+import com.winemall.gateway.client.Client;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;

@@ -1,6 +1,6 @@
 /// Routing, load balancing, timeouts, circuit breakers and bulkheads for upstream requests. Start
 /// with [Routes].
-@ApplicationModule(allowedDependencies = {"server"})
+@ApplicationModule(allowedDependencies = {"client", "server"})
 @NullMarked
 package com.winemall.gateway.routing;
 

@@ -1,5 +1,6 @@
 package com.winemall.gateway.server;
 
+import com.winemall.gateway.client.QuotaExceededException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.webflux.error.ErrorWebExceptionHandler;

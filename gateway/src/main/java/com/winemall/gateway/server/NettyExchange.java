@@ -140,7 +140,7 @@ public final class NettyExchange {
     }
 
     /// Adds an action that runs just before the response begins, whichever route writes it. If the
-    /// action throws [QuotaExceededException], the request is rejected instead.
+    /// action throws `QuotaExceededException`, the request is rejected instead.
     ///
     /// @param action the callback, which receives the number of body bytes buffered until the
     ///   client reads them; zero for a streamed service response

@@ -1,5 +1,6 @@
 package com.winemall.gateway.server;
 
+import com.winemall.gateway.client.Client;
 import com.winemall.settings.http.Backpressure;
 import java.net.InetAddress;
 import java.time.Clock;

@@ -1,5 +1,6 @@
 package com.winemall.gateway.server;
 
+import com.winemall.gateway.client.Client;
 import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
 package com.winemall.gateway.server;
 
+import com.winemall.gateway.client.QuotaExceededException;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

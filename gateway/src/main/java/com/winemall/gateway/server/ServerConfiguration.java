@@ -1,5 +1,7 @@
 package com.winemall.gateway.server;
 
+import com.winemall.gateway.client.ClientAddressResolver;
+import com.winemall.gateway.client.PrivateAddressLog;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import java.time.Duration;

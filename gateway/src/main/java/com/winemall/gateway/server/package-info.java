@@ -1,6 +1,6 @@
-/// Shared gateway infrastructure: the web server, the request pipeline, quotas, problem documents
-/// (RFC 9457) and tracing. Start with [RequestDispatcher].
-@ApplicationModule(allowedDependencies = {})
+/// Shared gateway infrastructure: the web server, the request pipeline, problem documents (RFC
+/// 9457) and tracing. Start with [RequestDispatcher].
+@ApplicationModule(allowedDependencies = {"client"})
 @NullMarked
 package com.winemall.gateway.server;
 

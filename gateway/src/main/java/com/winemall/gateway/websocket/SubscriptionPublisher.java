@@ -2,11 +2,11 @@ package com.winemall.gateway.websocket;
 
 import com.winemall.gateway.cache.AccessLevel;
 import com.winemall.gateway.cache.MicroCache;
+import com.winemall.gateway.client.Quota;
+import com.winemall.gateway.client.QuotaFactory;
 import com.winemall.gateway.overload.LoadMonitor;
 import com.winemall.gateway.overload.Priority;
 import com.winemall.gateway.routing.ServiceClient;
-import com.winemall.gateway.server.Quota;
-import com.winemall.gateway.server.QuotaFactory;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.gateway.batching.EntrySource;
 import com.winemall.gateway.cache.AccessLevel;
-import com.winemall.gateway.server.Client;
+import com.winemall.gateway.client.Client;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

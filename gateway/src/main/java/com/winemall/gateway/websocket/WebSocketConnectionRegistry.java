@@ -3,9 +3,9 @@ package com.winemall.gateway.websocket;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.gateway.access.RevocationCache;
-import com.winemall.gateway.server.Client;
-import com.winemall.gateway.server.Quota;
-import com.winemall.gateway.server.QuotaFactory;
+import com.winemall.gateway.client.Client;
+import com.winemall.gateway.client.Quota;
+import com.winemall.gateway.client.QuotaFactory;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,8 +1,8 @@
 package com.winemall.gateway.websocket;
 
 import com.winemall.gateway.access.DirectRouteAuthenticator;
+import com.winemall.gateway.client.Client;
 import com.winemall.gateway.overload.PageLoadTracker;
-import com.winemall.gateway.server.Client;
 import com.winemall.gateway.server.DirectRoute;
 import com.winemall.gateway.server.GatewayProblem;
 import com.winemall.gateway.server.NettyExchange;

@@ -1,6 +1,14 @@
 /// WebSocket connections, subscriptions and live updates (ADR 12). Start with [WebSocketRoute].
 @ApplicationModule(
-        allowedDependencies = {"access", "batching", "cache", "overload", "routing", "server"})
+        allowedDependencies = {
+            "access",
+            "batching",
+            "cache",
+            "client",
+            "overload",
+            "routing",
+            "server"
+        })
 @NullMarked
 package com.winemall.gateway.websocket;
 

@@ -3,10 +3,10 @@ package com.winemall.gateway.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.gateway.server.Client;
-import com.winemall.gateway.server.Quota;
-import com.winemall.gateway.server.QuotaExceededException;
-import com.winemall.gateway.server.QuotaFactory;
+import com.winemall.gateway.client.Client;
+import com.winemall.gateway.client.Quota;
+import com.winemall.gateway.client.QuotaExceededException;
+import com.winemall.gateway.client.QuotaFactory;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package com.winemall.gateway.overload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.gateway.server.Client;
-import com.winemall.gateway.server.QuotaFactory;
+import com.winemall.gateway.client.Client;
+import com.winemall.gateway.client.QuotaFactory;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;

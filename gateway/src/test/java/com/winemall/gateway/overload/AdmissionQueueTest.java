@@ -2,11 +2,11 @@ package com.winemall.gateway.overload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.gateway.client.Client;
+import com.winemall.gateway.client.QuotaFactory;
 import com.winemall.gateway.overload.Admission.Admitted;
 import com.winemall.gateway.overload.Admission.Full;
 import com.winemall.gateway.overload.Admission.Waiting;
-import com.winemall.gateway.server.Client;
-import com.winemall.gateway.server.QuotaFactory;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package com.winemall.gateway.overload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.gateway.server.Client;
+import com.winemall.gateway.client.Client;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.stream.IntStream;

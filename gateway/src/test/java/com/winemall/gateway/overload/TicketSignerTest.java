@@ -2,8 +2,8 @@ package com.winemall.gateway.overload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.gateway.client.Client;
 import com.winemall.gateway.overload.TicketSigner.Claims;
-import com.winemall.gateway.server.Client;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.List;

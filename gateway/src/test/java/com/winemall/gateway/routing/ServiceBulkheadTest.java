@@ -7,8 +7,8 @@ import static com.winemall.gateway.routing.UpstreamService.ORDER_SERVICE;
 import static com.winemall.gateway.routing.UpstreamService.PRODUCT_SERVICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.gateway.server.Client;
-import com.winemall.gateway.server.QuotaFactory;
+import com.winemall.gateway.client.Client;
+import com.winemall.gateway.client.QuotaFactory;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;

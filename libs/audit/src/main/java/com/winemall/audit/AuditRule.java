@@ -18,7 +18,7 @@ import static com.winemall.audit.SubjectKind.USER;
 import static com.winemall.audit.SubjectKind.WINE;
 
 import com.winemall.contracts.LocalizedText;
-import com.winemall.settings.Messages;
+import com.winemall.settings.language.Messages;
 import java.time.Duration;
 import java.util.Set;
 

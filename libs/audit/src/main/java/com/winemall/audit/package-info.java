@@ -1,5 +1,5 @@
-/// The consistency audit's rules, and each service's checks and repairs. Start reading at
-/// [AuditRule]. order-orchestrator audits the whole shop and keeps the findings.
+/// The consistency audit's rules, and each service's checks. Start reading at [AuditRule].
+/// order-orchestrator audits the whole shop and keeps the findings.
 @NullMarked
 package com.winemall.audit;
 

@@ -2,6 +2,8 @@ package com.winemall.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.order.TransferReference;
+import com.winemall.contracts.pricing.PriceTerms;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
 import java.io.IOException;

@@ -2,12 +2,32 @@ package com.winemall.settings;
 
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
-import com.winemall.contracts.PaymentMethod;
-import com.winemall.settings.PickupOffer.PickupStore;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.settings.installation.InvalidSettingException;
+import com.winemall.settings.language.Languages;
+import com.winemall.settings.language.ShopCurrency;
+import com.winemall.settings.law.ConsumerLaw;
 import com.winemall.settings.payment.BankAccount;
 import com.winemall.settings.payment.OfferedMethod;
 import com.winemall.settings.payment.OnlineMethod;
+import com.winemall.settings.sections.AgeRule;
+import com.winemall.settings.sections.Branding;
+import com.winemall.settings.sections.ContentPages;
+import com.winemall.settings.sections.CustomerLimits;
+import com.winemall.settings.sections.DeliveryOffer;
+import com.winemall.settings.sections.Invoicing;
+import com.winemall.settings.sections.LegalNotices;
+import com.winemall.settings.sections.LegalTexts;
+import com.winemall.settings.sections.Merchant;
+import com.winemall.settings.sections.Opening;
+import com.winemall.settings.sections.PaymentMethods;
+import com.winemall.settings.sections.PickupOffer;
+import com.winemall.settings.sections.PickupOffer.PickupStore;
+import com.winemall.settings.sections.SectionBuilder;
+import com.winemall.settings.sections.ShopLanguages;
+import com.winemall.settings.sections.ShopRegion;
+import com.winemall.settings.sections.TimesToPay;
+import com.winemall.settings.sections.Vat;
 import java.time.ZoneId;
 import java.util.Currency;
 import java.util.List;
@@ -22,7 +42,7 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 import org.springframework.core.env.Environment;
 
 /// Reads the defaults of the [ShopSettings]. Each section has these values until the merchant saves
-/// it in the console. A [Setting] declares its own default, so this class has only lists, and
+/// it in the console. A `Setting` declares its own default, so this class has only lists, and
 /// values that have a format or depend on others.
 public final class InitialSettings {
 

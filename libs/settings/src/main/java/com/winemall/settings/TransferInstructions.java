@@ -1,7 +1,8 @@
 package com.winemall.settings;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.TransferReference;
+import com.winemall.contracts.order.TransferReference;
+import com.winemall.settings.language.ShopCurrency;
 import com.winemall.settings.payment.BankAccount;
 import java.math.BigDecimal;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-/// The merchant's settings: [ShopSettings] has one [Section] for each subject.
+/// The merchant's settings: [ShopSettings] has one `Section` for each subject.
 @NullMarked
 package com.winemall.settings;
 

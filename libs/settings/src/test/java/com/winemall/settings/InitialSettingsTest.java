@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.Language;
 import com.winemall.settings.installation.InvalidSettingException;
+import com.winemall.settings.language.Languages;
+import com.winemall.settings.sections.CustomerLimits;
+import com.winemall.settings.sections.DeliveryOffer;
+import com.winemall.settings.sections.Opening;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.winemall.contracts.Language;
+import com.winemall.settings.language.Languages;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package com.winemall.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.settings.language.ShopCurrency;
 import com.winemall.settings.payment.BankAccount;
 import java.util.Currency;
 import java.util.UUID;

@@ -1,5 +1,6 @@
 package com.winemall.spreadsheets;
 
+import com.winemall.spreadsheets.export.CsvWriter;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Collections;

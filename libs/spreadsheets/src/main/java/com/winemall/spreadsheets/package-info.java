@@ -1,4 +1,4 @@
-/// Reads the workbooks and CSV files that staff upload, and writes workbooks (`.xlsx`) for them.
+/// Reads the workbooks and CSV files that staff upload, and maps their columns to fields.
 @NullMarked
 package com.winemall.spreadsheets;
 

@@ -2,7 +2,7 @@ package com.winemall.notification.alert;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.notification.content.StaffEmail;
-import com.winemall.settings.Messages;
+import com.winemall.settings.language.Messages;
 import com.winemall.starter.monitoring.AlertRule;
 import java.time.Instant;
 import java.util.List;

@@ -6,7 +6,7 @@ import com.winemall.notification.content.NoticeEmail;
 import com.winemall.notification.content.NoticeEmail.Announcement.AnnouncedSale;
 import com.winemall.notification.lookup.LookupClient;
 import com.winemall.notification.lookup.SaleContentFactory;
-import com.winemall.starter.clients.api.SaleLookup;
+import com.winemall.starter.clients.api.order.SaleLookup;
 import com.winemall.starter.web.ProblemException;
 import java.util.List;
 import java.util.Optional;

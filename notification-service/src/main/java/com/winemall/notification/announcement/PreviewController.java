@@ -8,7 +8,7 @@ import com.winemall.notification.template.EmailPreviewRenderer;
 import com.winemall.notification.template.RequestedLanguage;
 import com.winemall.settings.installation.ShopUrl;
 import com.winemall.starter.web.ProblemCodes;
-import com.winemall.starter.web.ValidEmailAddress;
+import com.winemall.starter.web.input.ValidEmailAddress;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;

@@ -1,7 +1,7 @@
 package com.winemall.notification.content;
 
 import com.winemall.contracts.LocalizedText;
-import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.pricing.PromoCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

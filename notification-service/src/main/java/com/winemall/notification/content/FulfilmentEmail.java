@@ -2,8 +2,8 @@ package com.winemall.notification.content;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.Parcel;
+import com.winemall.contracts.order.WithdrawalReason;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

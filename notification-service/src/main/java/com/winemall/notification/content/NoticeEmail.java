@@ -3,7 +3,7 @@ package com.winemall.notification.content;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.starter.clients.api.SaleStory;
+import com.winemall.starter.clients.api.order.SaleStory;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;

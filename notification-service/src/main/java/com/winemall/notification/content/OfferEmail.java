@@ -2,8 +2,8 @@ package com.winemall.notification.content;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.Units;
+import com.winemall.contracts.pricing.PromoCode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package com.winemall.notification.content;
 
-import com.winemall.contracts.Repricing;
+import com.winemall.contracts.pricing.Repricing;
 import org.jspecify.annotations.Nullable;
 
 /// The variables of `repricing.html`: a [Repricing] without the amounts that are 0.

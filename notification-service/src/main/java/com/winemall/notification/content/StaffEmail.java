@@ -4,7 +4,7 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReplenishmentId;
-import com.winemall.contracts.SecurityChange;
+import com.winemall.contracts.user.SecurityChange;
 import com.winemall.tokens.Role;
 import java.time.Instant;
 import java.util.List;

@@ -11,7 +11,7 @@ import com.winemall.notification.email.EmailLockRepository;
 import com.winemall.notification.email.EmailRepository;
 import com.winemall.notification.email.EmailRetention;
 import com.winemall.notification.webhook.CustomerWebhookPublisher;
-import com.winemall.settings.Languages;
+import com.winemall.settings.language.Languages;
 import com.winemall.starter.messaging.BatchListener;
 import java.time.Duration;
 import java.time.Instant;

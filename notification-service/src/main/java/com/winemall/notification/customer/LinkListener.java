@@ -12,7 +12,7 @@ import com.winemall.notification.email.EmailRepository;
 import com.winemall.notification.email.EmailRetention;
 import com.winemall.notification.reminder.ReminderRepository;
 import com.winemall.notification.staff.AdministratorNoticeJob;
-import com.winemall.settings.Languages;
+import com.winemall.settings.language.Languages;
 import com.winemall.tokens.Role;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package com.winemall.notification.email;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EmailSyntax;
 import com.winemall.contracts.Language;
+import com.winemall.contracts.user.EmailSyntax;
 
 /// The recipient as known when the email is written.
 public sealed interface Addressee {

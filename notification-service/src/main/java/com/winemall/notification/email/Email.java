@@ -1,6 +1,6 @@
 package com.winemall.notification.email;
 
-import com.winemall.contracts.QuietHours;
+import com.winemall.contracts.order.QuietHours;
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.EmailKind;
 import java.time.Duration;

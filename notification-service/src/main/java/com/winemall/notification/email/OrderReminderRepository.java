@@ -4,12 +4,12 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
 import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
 import com.winemall.contracts.order.OrderEvent.PickupStoreRelocated;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.notification.content.EmailKind;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.RetentionPolicy;

@@ -10,7 +10,7 @@ import com.winemall.notification.email.EmailSettings;
 import com.winemall.notification.email.EmailStatus;
 import com.winemall.notification.template.EmailPreviewRenderer;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.Languages;
+import com.winemall.settings.language.Languages;
 import com.winemall.starter.involvement.StaffInvolvement;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;

@@ -12,7 +12,7 @@ import com.winemall.notification.template.RequestedLanguage;
 import com.winemall.settings.installation.Providers;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Paging;
-import com.winemall.starter.web.ValidEmailAddress;
+import com.winemall.starter.web.input.ValidEmailAddress;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;

@@ -7,7 +7,7 @@ import com.winemall.notification.sending.AttachmentClient;
 import com.winemall.notification.sending.ClaimedEmail;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
-import com.winemall.starter.clients.api.InvoiceLookupApi;
+import com.winemall.starter.clients.api.order.InvoiceLookupApi;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;

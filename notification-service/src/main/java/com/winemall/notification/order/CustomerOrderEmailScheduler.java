@@ -1,9 +1,9 @@
 package com.winemall.notification.order;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.PaymentMethod;
-import com.winemall.contracts.QuietHours;
 import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.PaymentMethod;
+import com.winemall.contracts.order.QuietHours;
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.OrderEmail;
 import com.winemall.notification.email.Addressee;

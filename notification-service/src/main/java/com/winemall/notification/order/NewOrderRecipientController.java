@@ -1,8 +1,8 @@
 package com.winemall.notification.order;
 
-import com.winemall.contracts.EmailSyntax;
+import com.winemall.contracts.user.EmailSyntax;
 import com.winemall.starter.web.Caller;
-import com.winemall.starter.web.ValidEmailAddress;
+import com.winemall.starter.web.input.ValidEmailAddress;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;

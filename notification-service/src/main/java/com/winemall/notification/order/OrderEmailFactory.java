@@ -1,11 +1,11 @@
 package com.winemall.notification.order;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.NamedSaving;
-import com.winemall.contracts.PaymentMethod;
-import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.contracts.order.Purchase;
+import com.winemall.contracts.pricing.NamedSaving;
+import com.winemall.contracts.pricing.PricedLine;
 import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.Discounted;
 import com.winemall.notification.content.EmailContent;

@@ -4,7 +4,7 @@ import static com.winemall.starter.messaging.BatchListener.only;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.QuietHours;
+import com.winemall.contracts.order.QuietHours;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;

@@ -1,8 +1,8 @@
 package com.winemall.notification.order;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.outcome.OrderOutcome;
+import com.winemall.contracts.pricing.PriceTerms;
 import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.OfferEmail;

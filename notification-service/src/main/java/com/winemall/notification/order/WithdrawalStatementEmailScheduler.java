@@ -8,7 +8,7 @@ import com.winemall.notification.email.Addressee;
 import com.winemall.notification.email.Email;
 import com.winemall.notification.email.EmailId;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.Languages;
+import com.winemall.settings.language.Languages;
 import com.winemall.starter.IdGenerator;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

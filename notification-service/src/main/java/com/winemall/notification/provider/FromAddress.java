@@ -3,7 +3,7 @@ package com.winemall.notification.provider;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.winemall.contracts.EmailSyntax;
+import com.winemall.contracts.user.EmailSyntax;
 import com.winemall.notification.email.EmailSettings;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.installation.InvalidSettingException;

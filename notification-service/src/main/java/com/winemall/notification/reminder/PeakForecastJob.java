@@ -3,7 +3,7 @@ package com.winemall.notification.reminder;
 import com.winemall.notification.email.SendingLimitCache;
 import com.winemall.notification.lookup.LookupClient;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.starter.clients.api.SaleLookup;
+import com.winemall.starter.clients.api.order.SaleLookup;
 import com.winemall.starter.web.ProblemException;
 import java.time.Clock;
 import java.util.concurrent.TimeUnit;

@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.lookup.LookupClient;
-import com.winemall.starter.clients.api.SaleLookup;
+import com.winemall.starter.clients.api.order.SaleLookup;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;

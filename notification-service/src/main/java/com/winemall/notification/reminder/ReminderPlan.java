@@ -8,7 +8,7 @@ import com.winemall.notification.email.Addressee;
 import com.winemall.notification.email.Email;
 import com.winemall.notification.email.EmailId;
 import com.winemall.notification.lookup.SaleContentFactory;
-import com.winemall.starter.clients.api.SaleLookup;
+import com.winemall.starter.clients.api.order.SaleLookup;
 import com.winemall.tokens.Grade;
 import java.time.Duration;
 import java.time.Instant;

@@ -9,7 +9,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.contracts.user.LinkRequest;
 import com.winemall.notification.reminder.ReminderPlan.StoredReminder;
 import com.winemall.notification.reminder.ReminderPlan.Subscriber;
-import com.winemall.starter.clients.api.SaleLookup;
+import com.winemall.starter.clients.api.order.SaleLookup;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.tokens.Grade;
 import java.time.Instant;

@@ -10,7 +10,7 @@ import com.winemall.contracts.Language;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
-import com.winemall.settings.Languages;
+import com.winemall.settings.language.Languages;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Clock;
 import java.time.Instant;

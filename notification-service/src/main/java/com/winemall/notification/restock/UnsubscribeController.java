@@ -5,7 +5,7 @@ import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.template.UnsubscribeLinkService;
 import com.winemall.notification.template.UnsubscribeLinkService.Subscription;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.Messages;
+import com.winemall.settings.language.Messages;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;

@@ -15,7 +15,7 @@ import com.winemall.notification.email.OutdatedEmails;
 import com.winemall.notification.email.SendingLimitCache;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.Languages;
+import com.winemall.settings.language.Languages;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;

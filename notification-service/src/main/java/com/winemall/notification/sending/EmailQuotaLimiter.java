@@ -3,7 +3,7 @@ package com.winemall.notification.sending;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.Mailbox;
+import com.winemall.contracts.user.Mailbox;
 import com.winemall.notification.content.EmailKind;
 import com.winemall.notification.email.EmailId;
 import com.winemall.notification.email.EmailPriority;

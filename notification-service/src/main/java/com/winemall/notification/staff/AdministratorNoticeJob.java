@@ -10,7 +10,7 @@ import com.winemall.notification.email.Email;
 import com.winemall.notification.email.EmailRepository;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
-import com.winemall.starter.clients.api.AdministratorLookupApi;
+import com.winemall.starter.clients.api.user.AdministratorLookupApi;
 import com.winemall.starter.jobs.PollingJob;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package com.winemall.notification.staff;
 
-import com.winemall.contracts.SecurityChange;
 import com.winemall.contracts.order.SettingsChanged;
 import com.winemall.contracts.topic.Topics;
+import com.winemall.contracts.user.SecurityChange;
 import com.winemall.notification.content.StaffEmail.SecurityNotice;
 import com.winemall.notification.email.EmailListener;
 import com.winemall.notification.email.EmailRetention;

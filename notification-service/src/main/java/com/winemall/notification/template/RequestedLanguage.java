@@ -1,7 +1,7 @@
 package com.winemall.notification.template;
 
 import com.winemall.contracts.Language;
-import com.winemall.settings.Languages;
+import com.winemall.settings.language.Languages;
 import com.winemall.starter.web.ProblemException;
 
 /// Reads the `language` of a request for a preview or a test email. The API writes it in capitals.

@@ -1,7 +1,7 @@
 package com.winemall.notification.webhook;
 
-import com.winemall.starter.clients.api.SaleLookupApi.SaleProgress;
-import com.winemall.starter.clients.api.StockLookupApi.WineStock;
+import com.winemall.starter.clients.api.order.SaleLookupApi.SaleProgress;
+import com.winemall.starter.clients.api.product.StockLookupApi.WineStock;
 import io.swagger.v3.core.converter.ModelConverters;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;

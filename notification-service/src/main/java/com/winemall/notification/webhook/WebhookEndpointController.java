@@ -1,6 +1,6 @@
 package com.winemall.notification.webhook;
 
-import com.winemall.contracts.SecurityChange;
+import com.winemall.contracts.user.SecurityChange;
 import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.content.StaffEmail.SecurityNotice;
 import com.winemall.notification.staff.AdministratorNoticeJob;

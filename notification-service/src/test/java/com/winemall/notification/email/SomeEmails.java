@@ -5,7 +5,7 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.EmailKind;

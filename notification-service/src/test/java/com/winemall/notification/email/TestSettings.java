@@ -1,10 +1,10 @@
 package com.winemall.notification.email;
 
 import com.winemall.settings.InitialSettings;
-import com.winemall.settings.Merchant;
-import com.winemall.settings.ShopCurrency;
 import com.winemall.settings.ShopSettings;
 import com.winemall.settings.installation.ShopUrl;
+import com.winemall.settings.language.ShopCurrency;
+import com.winemall.settings.sections.Merchant;
 import java.util.HashMap;
 import java.util.Map;
 import org.springframework.boot.context.properties.bind.Binder;

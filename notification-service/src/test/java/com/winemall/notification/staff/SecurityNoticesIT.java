@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SecurityChange;
 import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.LinkRequest.SecurityChangeMade;
+import com.winemall.contracts.user.SecurityChange;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.notification.NotificationTest;
 import com.winemall.notification.email.SomeEmails;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.Language;
 import com.winemall.notification.content.EmailKind;
 import com.winemall.notification.sending.Recipient;
-import com.winemall.settings.Languages;
+import com.winemall.settings.language.Languages;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;

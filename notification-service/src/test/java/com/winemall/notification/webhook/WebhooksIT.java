@@ -15,7 +15,7 @@ import com.winemall.notification.staff.AdministratorNoticeJob;
 import com.winemall.notification.webhook.Attempt.Result;
 import com.winemall.notification.webhook.WebhookDelivery.Status;
 import com.winemall.settings.installation.ServiceKeys;
-import com.winemall.starter.clients.api.StockLookupApi.WineStock;
+import com.winemall.starter.clients.api.product.StockLookupApi.WineStock;
 import com.winemall.starter.jobs.GaugePoller;
 import com.winemall.starter.messaging.Received;
 import com.winemall.starter.secret.Secret;

@@ -3,7 +3,7 @@ package com.winemall.orchestrator.audit;
 import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
-import com.winemall.starter.clients.api.AuditorApi;
+import com.winemall.starter.clients.api.user.AuditorApi;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.SecretSetting;
 import java.time.Clock;

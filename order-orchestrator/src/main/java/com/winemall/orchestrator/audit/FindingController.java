@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.audit;
 
-import com.winemall.audit.Repair;
-import com.winemall.audit.RepairService;
+import com.winemall.audit.repair.Repair;
+import com.winemall.audit.repair.RepairService;
 import com.winemall.orchestrator.audit.RepairClient.OfferedRepairs;
 import com.winemall.starter.involvement.StaffInvolvement;
 import com.winemall.starter.web.Caller;
@@ -11,7 +11,7 @@ import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.StrictBody;
+import com.winemall.starter.web.input.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import jakarta.annotation.security.RolesAllowed;

@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.audit;
 
-import com.winemall.audit.Repair;
 import com.winemall.audit.RepairKind;
+import com.winemall.audit.repair.Repair;
 import com.winemall.contracts.OrderId;
 import com.winemall.orchestrator.saga.execution.MessageRecoveryService;
 import java.util.List;

@@ -1,8 +1,8 @@
 package com.winemall.orchestrator.audit;
 
-import com.winemall.audit.Repair;
-import com.winemall.audit.RepairApi;
-import com.winemall.audit.RepairService;
+import com.winemall.audit.repair.Repair;
+import com.winemall.audit.repair.RepairApi;
+import com.winemall.audit.repair.RepairService;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;

@@ -1,12 +1,12 @@
 package com.winemall.orchestrator.audit;
 
 import com.winemall.audit.AuditRule;
-import com.winemall.audit.Repair;
-import com.winemall.audit.RepairApi;
 import com.winemall.audit.RepairKind;
-import com.winemall.audit.Resync;
 import com.winemall.audit.order.MissingEmailApi;
 import com.winemall.audit.order.RepublishedEventApi;
+import com.winemall.audit.repair.Repair;
+import com.winemall.audit.repair.RepairApi;
+import com.winemall.audit.repair.Resync;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.orchestrator.audit.ReadModelAudit.Difference;
@@ -15,7 +15,7 @@ import com.winemall.orchestrator.audit.rules.FactFilter;
 import com.winemall.orchestrator.audit.rules.FactReader;
 import com.winemall.orchestrator.audit.rules.ReadModelRule;
 import com.winemall.orchestrator.saga.execution.MessageRecoveryService;
-import com.winemall.settings.Messages;
+import com.winemall.settings.language.Messages;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import java.util.ArrayList;

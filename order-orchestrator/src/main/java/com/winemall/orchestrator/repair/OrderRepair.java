@@ -1,19 +1,19 @@
 package com.winemall.orchestrator.repair;
 
-import com.winemall.audit.Repair;
 import com.winemall.audit.RepairKind;
-import com.winemall.audit.RepairService;
 import com.winemall.audit.order.OrderRepairApi.OrderAndMoney;
 import com.winemall.audit.order.OrderSnapshot;
 import com.winemall.audit.order.OrderSnapshot.KeepOption;
 import com.winemall.audit.order.RestoreStock;
+import com.winemall.audit.repair.Repair;
+import com.winemall.audit.repair.RepairService;
 import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
+import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.orchestrator.saga.Saga;
 import com.winemall.orchestrator.saga.Saga.Cancellation;
 import com.winemall.orchestrator.saga.SagaState;

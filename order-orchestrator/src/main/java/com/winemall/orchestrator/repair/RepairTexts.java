@@ -1,14 +1,14 @@
 package com.winemall.orchestrator.repair;
 
-import com.winemall.audit.Repair.RepairStep;
 import com.winemall.audit.order.OrderSnapshot;
+import com.winemall.audit.repair.Repair.RepairStep;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
-import com.winemall.settings.Languages;
-import com.winemall.settings.Messages;
 import com.winemall.settings.ShopSettings;
+import com.winemall.settings.language.Languages;
+import com.winemall.settings.language.Messages;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -40,11 +40,11 @@ final class RepairTexts {
     private RepairTexts() {}
 
     static String apology(ShopSettings shop) {
-        return APOLOGIES.forUnknownReader(shop, "apology");
+        return APOLOGIES.forUnknownReader(shop.offeredLanguages(), "apology");
     }
 
     static String apologyToLaterBuyer(ShopSettings shop) {
-        return APOLOGIES.forUnknownReader(shop, "apologyToLaterBuyer");
+        return APOLOGIES.forUnknownReader(shop.offeredLanguages(), "apologyToLaterBuyer");
     }
 
     static RepairStep sold(OrderSnapshot order, List<OrderLine> units) {

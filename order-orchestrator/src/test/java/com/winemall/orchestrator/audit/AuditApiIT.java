@@ -7,7 +7,7 @@ import com.winemall.audit.AuditApi;
 import com.winemall.audit.AuditRule;
 import com.winemall.audit.Check;
 import com.winemall.audit.IdList;
-import com.winemall.audit.RepairApi;
+import com.winemall.audit.repair.RepairApi;
 import com.winemall.contracts.CustomerId;
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.orchestrator.audit.rules.FactFilter;

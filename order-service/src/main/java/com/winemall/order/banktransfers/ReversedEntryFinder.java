@@ -1,7 +1,7 @@
 package com.winemall.order.banktransfers;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.TransferReference;
+import com.winemall.contracts.order.TransferReference;
 import com.winemall.order.banktransfers.files.StatementLine;
 import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.Order;

@@ -15,7 +15,7 @@ import com.winemall.order.orders.web.OrderView;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
-import com.winemall.starter.web.StrictBody;
+import com.winemall.starter.web.input.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;

@@ -1,10 +1,10 @@
 package com.winemall.order.fulfilment;
 
-import com.winemall.settings.Messages;
-import com.winemall.spreadsheets.DateReader;
+import com.winemall.settings.language.Messages;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
+import com.winemall.spreadsheets.cells.DateReader;
 import com.winemall.starter.web.ProblemException;
 import java.time.LocalDate;
 import java.util.List;

@@ -1,7 +1,7 @@
 package com.winemall.order.invoices;
 
 import com.winemall.order.invoices.document.Invoice;
-import com.winemall.spreadsheets.CsvWriter;
+import com.winemall.spreadsheets.export.CsvWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigDecimal;

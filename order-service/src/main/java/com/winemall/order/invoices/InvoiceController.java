@@ -1,13 +1,12 @@
 package com.winemall.order.invoices;
 
 import com.winemall.settings.CurrentSettings;
-import com.winemall.starter.clients.api.InvoiceLookupApi;
+import com.winemall.starter.clients.api.order.InvoiceLookupApi;
 import com.winemall.starter.database.dataloss.DataLoss;
 import com.winemall.starter.database.dataloss.DataLossService;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Download;
-import com.winemall.starter.web.KnownParameters;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;
@@ -15,6 +14,7 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.heavy.HeavyWork;
 import com.winemall.starter.web.heavy.Workload;
+import com.winemall.starter.web.input.KnownParameters;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;

@@ -1,16 +1,16 @@
 package com.winemall.order.invoices;
 
 import com.winemall.contracts.Language;
-import com.winemall.contracts.PaymentMethod;
-import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.order.PaymentMethod;
+import com.winemall.contracts.pricing.PriceTerms;
 import com.winemall.order.backoffice.statement.AmountBreakdown;
 import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.invoices.document.Invoice;
 import com.winemall.order.orders.core.order.OfflinePayment;
-import com.winemall.settings.Invoicing;
-import com.winemall.settings.Messages;
 import com.winemall.settings.ShopSettings;
+import com.winemall.settings.language.Messages;
+import com.winemall.settings.sections.Invoicing;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;

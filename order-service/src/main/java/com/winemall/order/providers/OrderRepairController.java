@@ -1,8 +1,8 @@
 package com.winemall.order.providers;
 
-import com.winemall.audit.RepairService;
 import com.winemall.audit.order.OrderRepairApi;
 import com.winemall.audit.order.OrderSnapshot;
+import com.winemall.audit.repair.RepairService;
 import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChangeService;

@@ -1,9 +1,9 @@
 package com.winemall.order.sales;
 
-import com.winemall.audit.Repair;
 import com.winemall.audit.RepairKind;
+import com.winemall.audit.repair.Repair;
 import com.winemall.contracts.SaleId;
-import com.winemall.settings.Messages;
+import com.winemall.settings.language.Messages;
 import java.util.List;
 import org.springframework.stereotype.Component;
 

@@ -1,7 +1,7 @@
 package com.winemall.order.settings;
 
-import com.winemall.settings.DeliveryOffer;
 import com.winemall.settings.ShopSettings;
+import com.winemall.settings.sections.DeliveryOffer;
 import com.winemall.starter.clients.api.StoredAmount;
 import com.winemall.starter.clients.api.StoredAmount.Kind;
 import com.winemall.starter.secret.Sha256;

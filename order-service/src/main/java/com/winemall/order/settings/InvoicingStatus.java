@@ -1,8 +1,8 @@
 package com.winemall.order.settings;
 
-import com.winemall.settings.CountryRules;
 import com.winemall.settings.ShopSettings;
 import com.winemall.settings.Siren;
+import com.winemall.settings.law.CountryRules;
 
 /// The checklist's step for invoices. The console requires it before the first opening. The API
 /// does not, so it is not an [OpeningGap].

@@ -1,8 +1,8 @@
 package com.winemall.order.settings;
 
 import com.winemall.contracts.LocalizedText;
-import com.winemall.settings.LegalFiles;
 import com.winemall.settings.installation.LegalDirectory;
+import com.winemall.settings.law.LegalFiles;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;

@@ -1,10 +1,10 @@
 package com.winemall.order.settings;
 
-import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.InitialSettings;
-import com.winemall.settings.LegalText;
-import com.winemall.settings.Messages;
 import com.winemall.settings.ShopSettings;
+import com.winemall.settings.language.Messages;
+import com.winemall.settings.law.AdultsOnly;
+import com.winemall.settings.sections.LegalText;
 import java.util.EnumSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

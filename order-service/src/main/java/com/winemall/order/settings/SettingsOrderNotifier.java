@@ -4,7 +4,7 @@ import com.winemall.contracts.order.TransferAccount;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.fulfilment.StoreId;
 import com.winemall.order.orders.storage.OrderRepository;
-import com.winemall.settings.PickupOffer.PickupStore;
+import com.winemall.settings.sections.PickupOffer.PickupStore;
 import java.util.List;
 import org.springframework.stereotype.Component;
 

@@ -1,9 +1,9 @@
 package com.winemall.order.settings;
 
 import com.winemall.order.settings.SettingsHistoryRepository.SettingsChange;
-import com.winemall.settings.CountryRules;
-import com.winemall.settings.PrescribedNotice;
 import com.winemall.settings.ShopSettings;
+import com.winemall.settings.law.CountryRules;
+import com.winemall.settings.law.PrescribedNotice;
 import com.winemall.starter.settings.SettingsReadModel;
 import java.util.List;
 import java.util.Locale;

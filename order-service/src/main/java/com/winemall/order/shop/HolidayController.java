@@ -3,7 +3,7 @@ package com.winemall.order.shop;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.TextForm;
+import com.winemall.starter.web.input.TextForm;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;

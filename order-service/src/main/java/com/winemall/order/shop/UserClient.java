@@ -2,8 +2,8 @@ package com.winemall.order.shop;
 
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
-import com.winemall.starter.clients.api.AddresseeLookupApi.Addressee;
-import com.winemall.starter.clients.api.ConfirmedEmailLookupApi.ConfirmedEmail;
+import com.winemall.starter.clients.api.user.AddresseeLookupApi.Addressee;
+import com.winemall.starter.clients.api.user.ConfirmedEmailLookupApi.ConfirmedEmail;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package com.winemall.order.shop;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.starter.clients.api.DirectoryApi.UserFilter;
+import com.winemall.starter.clients.api.user.DirectoryApi.UserFilter;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

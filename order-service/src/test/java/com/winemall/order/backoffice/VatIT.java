@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.pricing.PricedLine;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
@@ -14,7 +14,7 @@ import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.backoffice.statement.MoneyMovementRepository;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.rules.LockedOrder;
-import com.winemall.spreadsheets.XlsxWriter;
+import com.winemall.spreadsheets.export.XlsxWriter;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.test.TestClock;
 import java.io.ByteArrayInputStream;

@@ -9,7 +9,7 @@ import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TestResponse;
-import com.winemall.spreadsheets.XlsxWriter;
+import com.winemall.spreadsheets.export.XlsxWriter;
 import com.winemall.test.TestTokens;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

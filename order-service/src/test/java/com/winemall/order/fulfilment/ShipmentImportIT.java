@@ -6,7 +6,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TestResponse;
-import com.winemall.spreadsheets.XlsxWriter;
+import com.winemall.spreadsheets.export.XlsxWriter;
 import com.winemall.test.TestClock;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -23,7 +23,7 @@ import com.winemall.order.providers.InMemoryPaymentProvider;
 import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.DataLossShippingGate;
-import com.winemall.spreadsheets.XlsxWriter;
+import com.winemall.spreadsheets.export.XlsxWriter;
 import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.test.TestClock;

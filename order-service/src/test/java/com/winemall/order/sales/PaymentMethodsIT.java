@@ -18,7 +18,7 @@ import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.backoffice.statement.MoneyMovementRepository;
 import com.winemall.order.live.GatewayFeed;
 import com.winemall.order.providers.InMemoryPaymentProvider;
-import com.winemall.spreadsheets.XlsxWriter;
+import com.winemall.spreadsheets.export.XlsxWriter;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.SaleId;
+import com.winemall.contracts.pricing.PricedLine;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
-import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.SaleId;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.sales.core.allocation.Share;
 import com.winemall.order.sales.core.ballot.BallotLot;

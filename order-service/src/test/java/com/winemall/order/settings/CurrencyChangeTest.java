@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.contracts.DeliveryPrice;
-import com.winemall.settings.DeliveryOffer;
+import com.winemall.contracts.pricing.DeliveryPrice;
 import com.winemall.settings.InitialSettings;
 import com.winemall.settings.ShopSettings;
 import com.winemall.settings.delivery.DeliveryZone;
+import com.winemall.settings.sections.DeliveryOffer;
 import com.winemall.starter.clients.api.StoredAmount;
 import com.winemall.starter.web.ProblemException;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package com.winemall.order.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.settings.InitialSettings;
-import com.winemall.settings.SectionBuilder;
+import com.winemall.settings.sections.SectionBuilder;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

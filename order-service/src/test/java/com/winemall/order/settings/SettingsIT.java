@@ -21,7 +21,7 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TestResponse;
 import com.winemall.order.shop.DataLossGate;
-import com.winemall.settings.Languages;
+import com.winemall.settings.language.Languages;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;

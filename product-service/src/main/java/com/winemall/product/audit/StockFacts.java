@@ -2,7 +2,7 @@ package com.winemall.product.audit;
 
 import com.winemall.audit.AuditChanges;
 import com.winemall.audit.AuditFacts;
-import com.winemall.audit.Resync;
+import com.winemall.audit.repair.Resync;
 import com.winemall.contracts.OrderId;
 import com.winemall.product.stock.OpenOrderRepository;
 import org.springframework.context.annotation.Bean;

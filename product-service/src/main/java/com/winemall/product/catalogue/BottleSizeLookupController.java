@@ -1,6 +1,6 @@
 package com.winemall.product.catalogue;
 
-import com.winemall.starter.clients.api.BottleSizeLookupApi;
+import com.winemall.starter.clients.api.product.BottleSizeLookupApi;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;

@@ -1,6 +1,6 @@
 package com.winemall.product.catalogue;
 
-import com.winemall.starter.clients.api.SkuApi;
+import com.winemall.starter.clients.api.product.SkuApi;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;

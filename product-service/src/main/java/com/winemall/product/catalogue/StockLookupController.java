@@ -1,7 +1,7 @@
 package com.winemall.product.catalogue;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.starter.clients.api.StockLookupApi;
+import com.winemall.starter.clients.api.product.StockLookupApi;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;

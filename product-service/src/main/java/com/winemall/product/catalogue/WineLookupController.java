@@ -2,8 +2,8 @@ package com.winemall.product.catalogue;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductProblem;
-import com.winemall.starter.clients.api.WineLookup;
-import com.winemall.starter.clients.api.WineLookupApi;
+import com.winemall.starter.clients.api.product.WineLookup;
+import com.winemall.starter.clients.api.product.WineLookupApi;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.UUID;

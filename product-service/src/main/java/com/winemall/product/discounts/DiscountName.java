@@ -1,7 +1,7 @@
 package com.winemall.product.discounts;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
-import com.winemall.starter.web.TextForm;
+import com.winemall.starter.web.input.TextForm;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.Size;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package com.winemall.product.discounts;
 
 import com.winemall.contracts.CustomerGroupId;
-import com.winemall.contracts.PriceTerms.Rule;
+import com.winemall.contracts.pricing.PriceTerms.Rule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

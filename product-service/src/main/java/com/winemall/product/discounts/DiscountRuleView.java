@@ -2,8 +2,8 @@ package com.winemall.product.discounts;
 
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.LocalizedText;
-import com.winemall.contracts.PriceTerms.Rule;
-import com.winemall.contracts.WineSelection;
+import com.winemall.contracts.pricing.PriceTerms.Rule;
+import com.winemall.contracts.pricing.WineSelection;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.UUID;

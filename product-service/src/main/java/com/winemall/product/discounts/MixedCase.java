@@ -1,9 +1,9 @@
 package com.winemall.product.discounts;
 
 import com.winemall.contracts.LocalizedText;
-import com.winemall.contracts.PriceTerms;
-import com.winemall.contracts.PriceTerms.Part;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.pricing.PriceTerms;
+import com.winemall.contracts.pricing.PriceTerms.Part;
 import com.winemall.product.discounts.MixedCaseView.MixedCasePart;
 import java.util.List;
 import java.util.UUID;

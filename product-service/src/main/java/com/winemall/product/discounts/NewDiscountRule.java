@@ -2,10 +2,10 @@ package com.winemall.product.discounts;
 
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.WineSelection;
+import com.winemall.contracts.pricing.WineSelection;
 import com.winemall.product.wine.WineType;
 import com.winemall.starter.web.InvalidField;
-import com.winemall.starter.web.StrictBody;
+import com.winemall.starter.web.input.StrictBody;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;

@@ -1,11 +1,11 @@
 package com.winemall.product.discounts;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
-import com.winemall.contracts.PriceTerms.Part;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.pricing.PriceTerms.Part;
 import com.winemall.product.wine.Wine;
-import com.winemall.starter.web.StrictBody;
-import com.winemall.starter.web.TextForm;
+import com.winemall.starter.web.input.StrictBody;
+import com.winemall.starter.web.input.TextForm;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;

@@ -2,10 +2,10 @@ package com.winemall.product.discounts;
 
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.PriceRequest;
-import com.winemall.contracts.PriceRequest.OrderedCase;
-import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.pricing.PriceRequest;
+import com.winemall.contracts.pricing.PriceRequest.OrderedCase;
+import com.winemall.contracts.pricing.PricedLine;
 import com.winemall.product.ProductProblem;
 import com.winemall.product.catalogue.ProductQueryRepository;
 import com.winemall.product.wine.Product;

@@ -3,7 +3,7 @@ package com.winemall.product.discounts;
 import com.winemall.starter.clients.LookupFailure;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
-import com.winemall.starter.clients.api.ShopFileLookupApi;
+import com.winemall.starter.clients.api.order.ShopFileLookupApi;
 import com.winemall.starter.web.ProblemException;
 import java.util.regex.Pattern;
 import org.springframework.stereotype.Component;

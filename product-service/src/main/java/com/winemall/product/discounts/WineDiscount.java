@@ -1,9 +1,9 @@
 package com.winemall.product.discounts;
 
 import com.winemall.contracts.LocalizedText;
-import com.winemall.contracts.PriceTerms;
-import com.winemall.contracts.PriceTerms.Rule;
-import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.pricing.PriceTerms;
+import com.winemall.contracts.pricing.PriceTerms.Rule;
+import com.winemall.contracts.pricing.PricedLine;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package com.winemall.product.pos;
 
-import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
+import com.winemall.starter.clients.api.order.DepartureLookupApi.Departure;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package com.winemall.product.pos;
 
 import com.winemall.product.pos.UnreadableCell.Cause;
-import com.winemall.spreadsheets.DateReader;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
-import com.winemall.spreadsheets.NumberReader;
-import com.winemall.spreadsheets.TimeReader;
+import com.winemall.spreadsheets.cells.DateReader;
+import com.winemall.spreadsheets.cells.NumberReader;
+import com.winemall.spreadsheets.cells.TimeReader;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;

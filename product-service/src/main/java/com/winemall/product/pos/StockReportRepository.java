@@ -10,7 +10,7 @@ import static java.util.stream.Collectors.toList;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.stock.core.StockMovement;
-import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
+import com.winemall.starter.clients.api.order.DepartureLookupApi.Departure;
 import com.winemall.starter.database.jdbc.QueryPlans;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.sql.ResultSet;

@@ -14,7 +14,7 @@ import com.winemall.product.pos.WineMatcher.Match;
 import com.winemall.product.stock.PosChange;
 import com.winemall.product.stock.RecordPosSaleHandler;
 import com.winemall.product.stock.core.PosSaleSources;
-import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
+import com.winemall.starter.clients.api.order.DepartureLookupApi.Departure;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

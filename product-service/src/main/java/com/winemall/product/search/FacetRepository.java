@@ -6,7 +6,7 @@ import com.winemall.product.vocabulary.TermCache;
 import com.winemall.product.vocabulary.TermKind;
 import com.winemall.product.vocabulary.TermList;
 import com.winemall.product.wine.Translations;
-import com.winemall.settings.Languages;
+import com.winemall.settings.language.Languages;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.Comparator;
 import java.util.HashMap;

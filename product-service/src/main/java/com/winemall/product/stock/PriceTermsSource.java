@@ -1,8 +1,8 @@
 package com.winemall.product.stock;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.pricing.PriceTerms;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import java.time.Instant;
 import java.util.Collection;

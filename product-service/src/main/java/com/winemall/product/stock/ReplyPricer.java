@@ -1,8 +1,8 @@
 package com.winemall.product.stock;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.PriceTerms;
-import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.pricing.PriceTerms;
+import com.winemall.contracts.pricing.PricedLine;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.starter.messaging.Outgoing;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
-import com.winemall.settings.Languages;
+import com.winemall.settings.language.Languages;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;

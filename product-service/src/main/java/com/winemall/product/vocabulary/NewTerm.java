@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
-import com.winemall.settings.Languages;
+import com.winemall.settings.language.Languages;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;

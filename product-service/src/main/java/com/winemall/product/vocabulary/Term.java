@@ -3,7 +3,7 @@ package com.winemall.product.vocabulary;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
-import com.winemall.settings.Languages;
+import com.winemall.settings.language.Languages;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;

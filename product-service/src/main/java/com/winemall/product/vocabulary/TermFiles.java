@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
-import com.winemall.settings.Languages;
-import com.winemall.settings.Messages;
+import com.winemall.settings.language.Languages;
+import com.winemall.settings.language.Messages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

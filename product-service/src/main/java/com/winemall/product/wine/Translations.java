@@ -1,7 +1,7 @@
 package com.winemall.product.wine;
 
 import com.winemall.contracts.Language;
-import com.winemall.settings.Languages;
+import com.winemall.settings.language.Languages;
 import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package com.winemall.product.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.settings.ConsumerLaw;
+import com.winemall.settings.law.ConsumerLaw;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,11 +3,11 @@ package com.winemall.product.discounts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.LocalizedText;
-import com.winemall.contracts.PriceTerms;
-import com.winemall.contracts.PriceTerms.Rule;
-import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.WineSelection;
+import com.winemall.contracts.pricing.PriceTerms;
+import com.winemall.contracts.pricing.PriceTerms.Rule;
+import com.winemall.contracts.pricing.PricedLine;
+import com.winemall.contracts.pricing.WineSelection;
 import com.winemall.product.discounts.PriceQuote.NextDiscount;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -12,7 +12,7 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.TransferReference;
+import com.winemall.contracts.order.TransferReference;
 import com.winemall.shop.BankStatement;
 import com.winemall.shop.Order;
 import com.winemall.starter.web.pictures.QrCode;

@@ -3,7 +3,7 @@ package com.winemall.shop;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.TransferReference;
+import com.winemall.contracts.order.TransferReference;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package com.winemall.simulation;
 
-import com.winemall.contracts.WithdrawalReason;
+import com.winemall.contracts.order.WithdrawalReason;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import java.util.List;

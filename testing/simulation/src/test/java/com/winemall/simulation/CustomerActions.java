@@ -9,7 +9,7 @@ import static com.winemall.order.orders.core.order.OrderStatus.SHIPPING;
 import static com.winemall.simulation.Action.in;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.WithdrawalReason;
+import com.winemall.contracts.order.WithdrawalReason;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.fulfilment.Pickup;

@@ -2,9 +2,9 @@ package com.winemall.simulation;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
-import com.winemall.contracts.PriceTerms;
-import com.winemall.contracts.PricedLine;
-import com.winemall.contracts.WineSelection;
+import com.winemall.contracts.pricing.PriceTerms;
+import com.winemall.contracts.pricing.PricedLine;
+import com.winemall.contracts.pricing.WineSelection;
 import com.winemall.contracts.product.StockCommand;
 import com.winemall.contracts.reply.StockReply;
 import java.util.List;

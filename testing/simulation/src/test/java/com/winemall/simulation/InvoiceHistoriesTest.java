@@ -5,15 +5,15 @@ import static com.winemall.simulation.FacturXValidator.complaintsAboutXmlOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.Language;
-import com.winemall.contracts.PriceTerms;
+import com.winemall.contracts.pricing.PriceTerms;
 import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.invoices.InvoicedOrder;
 import com.winemall.order.invoices.IssuedDocument;
 import com.winemall.order.invoices.document.Invoice;
 import com.winemall.settings.InitialSettings;
-import com.winemall.settings.Languages;
-import com.winemall.settings.SectionBuilder;
 import com.winemall.settings.ShopSettings;
+import com.winemall.settings.language.Languages;
+import com.winemall.settings.sections.SectionBuilder;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Currency;

@@ -4,7 +4,7 @@ import static com.winemall.simulation.Action.in;
 import static com.winemall.simulation.StaffActions.CODE;
 import static com.winemall.simulation.StaffActions.STAFF;
 
-import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.contracts.order.TransferAccount;
 import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.Order;

@@ -4,8 +4,8 @@ import static com.winemall.simulation.MerchantInvariantChecker.require;
 
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PaymentMethod;
-import com.winemall.contracts.QuietHours;
+import com.winemall.contracts.order.PaymentMethod;
+import com.winemall.contracts.order.QuietHours;
 import com.winemall.contracts.order.TransferAccount;
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.OrderEmail;

@@ -1,7 +1,7 @@
 package com.winemall.simulation;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.WithdrawalReason;
+import com.winemall.contracts.order.WithdrawalReason;
 import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;

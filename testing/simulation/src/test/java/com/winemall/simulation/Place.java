@@ -1,6 +1,6 @@
 package com.winemall.simulation;
 
-import com.winemall.contracts.DeliveryPrice;
+import com.winemall.contracts.pricing.DeliveryPrice;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.settings.delivery.DeliveryZone;

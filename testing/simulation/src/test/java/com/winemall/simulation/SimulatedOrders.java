@@ -35,7 +35,7 @@ import com.winemall.order.orders.core.refunds.Withdrawal;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.order.orders.core.rules.OrderSettings;
-import com.winemall.settings.TimesToPay;
+import com.winemall.settings.sections.TimesToPay;
 import com.winemall.simulation.SimulatedProvider.Card;
 import com.winemall.starter.web.Caller;
 import java.time.Duration;

@@ -18,7 +18,7 @@ import com.winemall.product.stock.core.Hold.State;
 import com.winemall.product.stock.core.Stock;
 import com.winemall.product.stock.core.StockBatch;
 import com.winemall.product.stock.core.StockMovement;
-import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
+import com.winemall.starter.clients.api.order.DepartureLookupApi.Departure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package com.winemall.simulation;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.WithdrawalReason;
+import com.winemall.contracts.order.WithdrawalReason;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.fulfilment.Shipment;
 import com.winemall.order.orders.core.order.Order;

@@ -1,7 +1,7 @@
 package com.winemall.user.account;
 
 import com.winemall.contracts.Language;
-import com.winemall.starter.web.ValidEmailAddress;
+import com.winemall.starter.web.input.ValidEmailAddress;
 import com.winemall.user.validation.PersonName;
 import com.winemall.user.validation.ShopLanguage;
 import jakarta.validation.constraints.NotNull;

@@ -1,14 +1,14 @@
 package com.winemall.user.account;
 
 import com.winemall.contracts.Language;
-import com.winemall.settings.Languages;
-import com.winemall.starter.clients.api.Profile;
+import com.winemall.settings.language.Languages;
+import com.winemall.starter.clients.api.user.Profile;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.ProblemCodes;
-import com.winemall.starter.web.ValidEmailAddress;
 import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
+import com.winemall.starter.web.input.ValidEmailAddress;
 import com.winemall.tokens.Role;
 import com.winemall.user.authentication.PasswordVerifier;
 import com.winemall.user.domain.EmailAddress;

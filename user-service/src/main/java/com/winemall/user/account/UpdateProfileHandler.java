@@ -3,7 +3,7 @@ package com.winemall.user.account;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
 import com.winemall.starter.secret.Secret;
-import com.winemall.starter.web.Patch;
+import com.winemall.starter.web.input.Patch;
 import com.winemall.user.authentication.PasswordVerifier;
 import com.winemall.user.authentication.VerifiedPassword;
 import com.winemall.user.domain.AccountDeletedException;

@@ -1,6 +1,6 @@
 package com.winemall.user.account;
 
-import com.winemall.starter.clients.api.Profile;
+import com.winemall.starter.clients.api.user.Profile;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;

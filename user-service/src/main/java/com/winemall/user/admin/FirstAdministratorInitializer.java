@@ -1,8 +1,8 @@
 package com.winemall.user.admin;
 
-import com.winemall.settings.Languages;
 import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.settings.installation.LocalMall;
+import com.winemall.settings.language.Languages;
 import com.winemall.starter.secret.Secret;
 import com.winemall.tokens.Role;
 import com.winemall.user.domain.EmailAddress;

@@ -2,7 +2,7 @@ package com.winemall.user.apikey;
 
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.contracts.SecurityChange;
+import com.winemall.contracts.user.SecurityChange;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlArrays;

@@ -3,7 +3,7 @@ package com.winemall.user.apikey;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SecurityChange;
+import com.winemall.contracts.user.SecurityChange;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.PollingJob;
 import com.winemall.starter.web.SecurityLog;

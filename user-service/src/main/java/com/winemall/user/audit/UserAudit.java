@@ -2,7 +2,7 @@ package com.winemall.user.audit;
 
 import com.winemall.audit.AuditChanges;
 import com.winemall.audit.AuditFacts;
-import com.winemall.audit.Resync;
+import com.winemall.audit.repair.Resync;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.tokens.Grade;

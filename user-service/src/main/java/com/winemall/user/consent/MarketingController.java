@@ -1,6 +1,6 @@
 package com.winemall.user.consent;
 
-import com.winemall.starter.clients.api.Profile;
+import com.winemall.starter.clients.api.user.Profile;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;

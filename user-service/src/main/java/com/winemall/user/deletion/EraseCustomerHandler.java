@@ -2,7 +2,7 @@ package com.winemall.user.deletion;
 
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
-import com.winemall.starter.clients.api.SaleLookupApi;
+import com.winemall.starter.clients.api.order.SaleLookupApi;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Role;

@@ -1,6 +1,6 @@
 package com.winemall.user.directory;
 
-import com.winemall.starter.clients.api.AddresseeLookupApi;
+import com.winemall.starter.clients.api.user.AddresseeLookupApi;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.user.domain.UserRepository;
 import jakarta.annotation.security.RolesAllowed;

@@ -1,6 +1,6 @@
 package com.winemall.user.directory;
 
-import com.winemall.starter.clients.api.DirectoryApi;
+import com.winemall.starter.clients.api.user.DirectoryApi;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserRepository;
 import io.swagger.v3.oas.annotations.Operation;

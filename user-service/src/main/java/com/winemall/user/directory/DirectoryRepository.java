@@ -2,8 +2,8 @@ package com.winemall.user.directory;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
-import com.winemall.starter.clients.api.DirectoryApi.MatchingUsers;
-import com.winemall.starter.clients.api.DirectoryApi.UserFilter;
+import com.winemall.starter.clients.api.user.DirectoryApi.MatchingUsers;
+import com.winemall.starter.clients.api.user.DirectoryApi.UserFilter;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserRepository;

@@ -1,8 +1,8 @@
 package com.winemall.user.directory;
 
-import com.winemall.contracts.EmailSyntax;
-import com.winemall.starter.clients.api.Profile;
-import com.winemall.starter.clients.api.UserLookupApi;
+import com.winemall.contracts.user.EmailSyntax;
+import com.winemall.starter.clients.api.user.Profile;
+import com.winemall.starter.clients.api.user.UserLookupApi;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserRepository;
 import io.swagger.v3.oas.annotations.Operation;

@@ -1,7 +1,7 @@
 package com.winemall.user.domain;
 
-import com.winemall.contracts.EmailSyntax;
-import com.winemall.contracts.Mailbox;
+import com.winemall.contracts.user.EmailSyntax;
+import com.winemall.contracts.user.Mailbox;
 import java.util.Locale;
 
 /// An email address as the user wrote it, except that its domain is in ASCII (see [EmailSyntax]).

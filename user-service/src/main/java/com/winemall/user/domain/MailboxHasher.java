@@ -1,6 +1,6 @@
 package com.winemall.user.domain;
 
-import com.winemall.contracts.Mailbox;
+import com.winemall.contracts.user.Mailbox;
 import com.winemall.user.secret.ServiceSecret;
 import java.util.Arrays;
 import java.util.Base64;

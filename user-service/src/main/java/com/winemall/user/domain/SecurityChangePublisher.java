@@ -1,8 +1,8 @@
 package com.winemall.user.domain;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SecurityChange;
 import com.winemall.contracts.user.LinkRequest.SecurityChangeMade;
+import com.winemall.contracts.user.SecurityChange;
 import com.winemall.tokens.Role;
 import java.time.Clock;
 import java.util.List;

@@ -5,7 +5,7 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.ValidEmailAddress;
+import com.winemall.starter.web.input.ValidEmailAddress;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserRepository;

@@ -6,7 +6,7 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.RetryLaterException;
-import com.winemall.starter.web.ValidEmailAddress;
+import com.winemall.starter.web.input.ValidEmailAddress;
 import com.winemall.user.authentication.PasswordVerifier;
 import com.winemall.user.domain.AccountDeletedException;
 import com.winemall.user.domain.EmailAddress;

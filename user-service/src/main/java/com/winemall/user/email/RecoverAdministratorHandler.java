@@ -1,6 +1,6 @@
 package com.winemall.user.email;
 
-import com.winemall.contracts.SecurityChange;
+import com.winemall.contracts.user.SecurityChange;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.user.domain.SecurityChangePublisher;
 import com.winemall.user.domain.User;

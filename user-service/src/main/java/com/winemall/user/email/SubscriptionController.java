@@ -2,10 +2,10 @@ package com.winemall.user.email;
 
 import com.winemall.contracts.Language;
 import com.winemall.contracts.SaleId;
-import com.winemall.settings.Languages;
+import com.winemall.settings.language.Languages;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemCodes;
-import com.winemall.starter.web.ValidEmailAddress;
+import com.winemall.starter.web.input.ValidEmailAddress;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.validation.ShopLanguage;
 import io.swagger.v3.oas.annotations.Operation;

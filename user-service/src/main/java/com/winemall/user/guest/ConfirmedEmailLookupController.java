@@ -1,6 +1,6 @@
 package com.winemall.user.guest;
 
-import com.winemall.starter.clients.api.ConfirmedEmailLookupApi;
+import com.winemall.starter.clients.api.user.ConfirmedEmailLookupApi;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.MailboxHasher;

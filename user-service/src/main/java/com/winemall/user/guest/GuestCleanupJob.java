@@ -2,7 +2,7 @@ package com.winemall.user.guest;
 
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
-import com.winemall.starter.clients.api.CustomerOrderLookupApi;
+import com.winemall.starter.clients.api.order.CustomerOrderLookupApi;
 import com.winemall.user.deletion.DeleteAccountHandler;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserRepository;

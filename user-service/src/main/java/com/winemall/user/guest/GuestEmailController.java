@@ -1,11 +1,11 @@
 package com.winemall.user.guest;
 
-import com.winemall.starter.clients.api.Profile;
+import com.winemall.starter.clients.api.user.Profile;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
-import com.winemall.starter.web.ValidEmailAddress;
+import com.winemall.starter.web.input.ValidEmailAddress;
 import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
 import com.winemall.user.domain.EmailAddress;

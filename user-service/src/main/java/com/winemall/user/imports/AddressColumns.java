@@ -3,7 +3,7 @@ package com.winemall.user.imports;
 import com.winemall.settings.delivery.PostalCodeFormat;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.MappedFile;
-import com.winemall.starter.clients.api.ImportedAddress;
+import com.winemall.starter.clients.api.user.ImportedAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

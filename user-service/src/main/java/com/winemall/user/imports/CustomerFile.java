@@ -1,13 +1,13 @@
 package com.winemall.user.imports;
 
 import com.winemall.contracts.Language;
-import com.winemall.settings.Languages;
-import com.winemall.spreadsheets.DateReader;
+import com.winemall.settings.language.Languages;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
 import com.winemall.spreadsheets.UnmappedColumns;
-import com.winemall.starter.clients.api.ImportedAddress;
+import com.winemall.spreadsheets.cells.DateReader;
+import com.winemall.starter.clients.api.user.ImportedAddress;
 import com.winemall.user.domain.ConsentStatement;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.group.CustomerGroupService;

@@ -2,7 +2,7 @@ package com.winemall.user.imports;
 
 import com.winemall.contracts.Language;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.Languages;
+import com.winemall.settings.language.Languages;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.spreadsheets.FilePreview;

@@ -1,7 +1,7 @@
 package com.winemall.user.imports;
 
 import com.winemall.contracts.Language;
-import com.winemall.starter.clients.api.ImportedAddress;
+import com.winemall.starter.clients.api.user.ImportedAddress;
 import com.winemall.user.domain.ConsentStatement;
 import com.winemall.user.domain.EmailAddress;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package com.winemall.user.local;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
-import com.winemall.settings.Languages;
 import com.winemall.settings.installation.LocalMall;
+import com.winemall.settings.language.Languages;
 import com.winemall.starter.secret.Secret;
 import com.winemall.tokens.Role;
 import com.winemall.user.domain.EmailAddress;

@@ -1,12 +1,12 @@
 package com.winemall.user.login;
 
 import com.winemall.contracts.Language;
-import com.winemall.settings.Languages;
+import com.winemall.settings.language.Languages;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.ValidEmailAddress;
 import com.winemall.starter.web.idempotency.SafeToRepeat;
+import com.winemall.starter.web.input.ValidEmailAddress;
 import com.winemall.user.UserProblem;
 import com.winemall.user.account.GuestSignUp;
 import com.winemall.user.account.LinkSignUp;

@@ -1,6 +1,6 @@
 package com.winemall.user.login;
 
-import com.winemall.contracts.EmailSyntax;
+import com.winemall.contracts.user.EmailSyntax;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ClientNetwork;
 import com.winemall.user.login.LoginHandler.TokenPair;

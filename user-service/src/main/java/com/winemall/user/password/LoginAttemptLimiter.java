@@ -2,7 +2,7 @@ package com.winemall.user.password;
 
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.contracts.EmailSyntax;
+import com.winemall.contracts.user.EmailSyntax;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.secret.Sha256;

@@ -1,6 +1,6 @@
 package com.winemall.user.restore;
 
-import com.winemall.contracts.SecurityChange;
+import com.winemall.contracts.user.SecurityChange;
 import com.winemall.starter.LoadedAtStart;
 import com.winemall.starter.jobs.PollingJob;
 import com.winemall.user.apikey.ApiKeyRepository;

@@ -1,7 +1,7 @@
 package com.winemall.user.staff;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.starter.clients.api.AdministratorLookupApi;
+import com.winemall.starter.clients.api.user.AdministratorLookupApi;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.tokens.Role;
 import com.winemall.user.domain.User;

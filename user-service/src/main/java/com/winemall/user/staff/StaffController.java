@@ -9,7 +9,7 @@ import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StepUpRequiredException;
-import com.winemall.starter.web.ValidEmailAddress;
+import com.winemall.starter.web.input.ValidEmailAddress;
 import com.winemall.tokens.Role;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.password.PasswordHasher;

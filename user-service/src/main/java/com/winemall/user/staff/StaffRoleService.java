@@ -1,8 +1,8 @@
 package com.winemall.user.staff;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SecurityChange;
 import com.winemall.contracts.user.LinkRequest.StaffInvited;
+import com.winemall.contracts.user.SecurityChange;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;

@@ -1,7 +1,7 @@
 package com.winemall.user.token;
 
 import com.winemall.settings.installation.InvalidSettingException;
-import com.winemall.starter.clients.api.AuditorApi;
+import com.winemall.starter.clients.api.user.AuditorApi;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.SecretSetting;
 import com.winemall.starter.secret.Sha256;

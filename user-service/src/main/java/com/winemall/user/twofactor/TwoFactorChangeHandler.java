@@ -1,7 +1,7 @@
 package com.winemall.user.twofactor;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SecurityChange;
+import com.winemall.contracts.user.SecurityChange;
 import com.winemall.starter.secret.Secret;
 import com.winemall.user.domain.AccountDeletedException;
 import com.winemall.user.domain.SecurityChangePublisher;

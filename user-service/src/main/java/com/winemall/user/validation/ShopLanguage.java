@@ -1,7 +1,7 @@
 package com.winemall.user.validation;
 
 import com.winemall.contracts.Language;
-import com.winemall.settings.Languages;
+import com.winemall.settings.language.Languages;
 import jakarta.validation.Constraint;
 import jakarta.validation.ConstraintValidator;
 import jakarta.validation.ConstraintValidatorContext;

@@ -4,8 +4,8 @@ import static com.winemall.user.Api.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.contracts.SecurityChange;
 import com.winemall.contracts.user.LinkRequest.SecurityChangeMade;
+import com.winemall.contracts.user.SecurityChange;
 import com.winemall.test.TestClock;
 import com.winemall.user.Api;
 import com.winemall.user.Api.Account;

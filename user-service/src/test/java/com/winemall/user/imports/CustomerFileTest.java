@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnMapping;
 import com.winemall.spreadsheets.SpreadsheetReader;
-import com.winemall.starter.clients.api.ImportedAddress;
+import com.winemall.starter.clients.api.user.ImportedAddress;
 import com.winemall.user.domain.ConsentStatement;
 import com.winemall.user.imports.ImportReport.CustomerRemark;
 import java.nio.charset.Charset;

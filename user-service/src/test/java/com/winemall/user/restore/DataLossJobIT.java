@@ -4,8 +4,8 @@ import static com.winemall.user.Api.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.contracts.SecurityChange;
 import com.winemall.contracts.user.LinkRequest.SecurityChangeMade;
+import com.winemall.contracts.user.SecurityChange;
 import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.test.TestTokens;
 import com.winemall.tokens.KeyExchange;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.contracts.SecurityChange;
 import com.winemall.contracts.user.LinkRequest.SecurityChangeMade;
+import com.winemall.contracts.user.SecurityChange;
 import com.winemall.settings.installation.ServiceKeys;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.nimbusds.jwt.SignedJWT;
 import com.winemall.settings.installation.InvalidSettingException;
-import com.winemall.starter.clients.api.AuditorApi.Credentials;
+import com.winemall.starter.clients.api.user.AuditorApi.Credentials;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.test.TestClock;

@@ -1,7 +1,7 @@
 package com.winemall.audit.order;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.starter.clients.ReadTimeout;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

@@ -6,7 +6,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.pricing.PromoCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package com.winemall.contracts.coupon;
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
-import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.pricing.PromoCode;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

@@ -2,10 +2,10 @@ package com.winemall.contracts.order;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.LocalizedText;
-import com.winemall.contracts.NamedSaving;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PricedLine;
-import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.pricing.NamedSaving;
+import com.winemall.contracts.pricing.PricedLine;
+import com.winemall.contracts.pricing.PromoCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

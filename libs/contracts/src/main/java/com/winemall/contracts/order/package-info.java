@@ -1,4 +1,4 @@
-/// Events of order-service.
+/// Events of order-service, and the values of an order's payment and return.
 @NullMarked
 package com.winemall.contracts.order;
 

@@ -3,8 +3,8 @@ package com.winemall.contracts.reply;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.PromoCodeProblem;
-import com.winemall.contracts.PromoCodeTerms;
+import com.winemall.contracts.pricing.PromoCodeProblem;
+import com.winemall.contracts.pricing.PromoCodeTerms;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

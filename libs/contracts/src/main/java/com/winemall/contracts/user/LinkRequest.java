@@ -3,7 +3,6 @@ package com.winemall.contracts.user;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.SecurityChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

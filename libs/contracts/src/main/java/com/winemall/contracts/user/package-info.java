@@ -1,4 +1,4 @@
-/// Events of user-service.
+/// Events of user-service, and the rules for email addresses.
 @NullMarked
 package com.winemall.contracts.user;
 

@@ -1,13 +1,13 @@
 package com.winemall.firstcome.reconciliation;
 
-import com.winemall.audit.Repair;
 import com.winemall.audit.RepairKind;
+import com.winemall.audit.repair.Repair;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.rows.PoolRow;
-import com.winemall.settings.Messages;
+import com.winemall.settings.language.Messages;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package com.winemall.settings.delivery;
 
-import com.winemall.contracts.DeliveryPrice;
-import com.winemall.contracts.DeliveryRate;
+import com.winemall.contracts.pricing.DeliveryPrice;
+import com.winemall.contracts.pricing.DeliveryRate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

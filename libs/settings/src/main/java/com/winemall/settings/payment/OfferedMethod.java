@@ -1,7 +1,7 @@
 package com.winemall.settings.payment;
 
 import com.winemall.contracts.CustomerGroupId;
-import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.PaymentMethod;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

@@ -3,7 +3,7 @@ package com.winemall.settings.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.Bottles;
-import com.winemall.contracts.DeliveryPrice;
+import com.winemall.contracts.pricing.DeliveryPrice;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

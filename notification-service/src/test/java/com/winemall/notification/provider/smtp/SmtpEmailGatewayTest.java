@@ -13,7 +13,7 @@ import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.notification.provider.smtp.SmtpRejection.Step;
 import com.winemall.notification.provider.smtp.SmtpSettings.Security;
-import com.winemall.settings.Branding;
+import com.winemall.settings.sections.Branding;
 import com.winemall.starter.secret.Secret;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Multipart;

@@ -1,8 +1,8 @@
 package com.winemall.orchestrator.saga.execution;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
+import com.winemall.contracts.pricing.PricedLine;
 import com.winemall.orchestrator.saga.Decider;
 import com.winemall.orchestrator.saga.Decision;
 import com.winemall.orchestrator.saga.Saga;

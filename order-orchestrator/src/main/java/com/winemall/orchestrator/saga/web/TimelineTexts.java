@@ -2,9 +2,9 @@ package com.winemall.orchestrator.saga.web;
 
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
-import com.winemall.contracts.Repricing;
-import com.winemall.settings.Messages;
-import com.winemall.settings.ShopCurrency;
+import com.winemall.contracts.pricing.Repricing;
+import com.winemall.settings.language.Messages;
+import com.winemall.settings.language.ShopCurrency;
 import com.winemall.settings.wine.WineTitles;
 import java.time.Instant;
 import java.time.ZoneId;

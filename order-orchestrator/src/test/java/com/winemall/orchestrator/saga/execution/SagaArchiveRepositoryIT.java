@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.LocalizedText;
-import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
+import com.winemall.contracts.pricing.PricedLine;
 import com.winemall.contracts.product.StockCommand.AdjustHold;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;

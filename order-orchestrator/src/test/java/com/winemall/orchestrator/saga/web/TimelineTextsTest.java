@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.Language;
-import com.winemall.contracts.PromoCodeProblem;
-import com.winemall.contracts.Repricing;
-import com.winemall.settings.ShopCurrency;
+import com.winemall.contracts.pricing.PromoCodeProblem;
+import com.winemall.contracts.pricing.Repricing;
+import com.winemall.settings.language.ShopCurrency;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Currency;

@@ -5,7 +5,7 @@ import com.winemall.order.orders.queries.BuyerRepository;
 import com.winemall.order.orders.queries.BuyerRepository.Buyer;
 import com.winemall.order.orders.queries.BuyerRepository.Ranking;
 import com.winemall.order.shop.UserDirectoryClient;
-import com.winemall.starter.clients.api.DirectoryApi.Only;
+import com.winemall.starter.clients.api.user.DirectoryApi.Only;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import io.swagger.v3.oas.annotations.Operation;

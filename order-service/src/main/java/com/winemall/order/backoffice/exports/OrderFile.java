@@ -6,7 +6,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.queries.OrderListRepository;
 import com.winemall.order.orders.queries.OrderListRepository.Search;
-import com.winemall.spreadsheets.CsvWriter;
+import com.winemall.spreadsheets.export.CsvWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;

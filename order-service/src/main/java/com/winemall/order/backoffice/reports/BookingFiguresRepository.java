@@ -2,7 +2,7 @@ package com.winemall.order.backoffice.reports;
 
 import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.core.payments.PaymentMode;
-import com.winemall.spreadsheets.DateRange;
+import com.winemall.spreadsheets.export.DateRange;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -6,12 +6,12 @@ import static java.util.stream.Collectors.joining;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
-import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.backoffice.statement.AmountBreakdown.NoWine;
 import com.winemall.order.backoffice.statement.Ledger;
-import com.winemall.spreadsheets.DateRange;
+import com.winemall.spreadsheets.export.DateRange;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.math.BigDecimal;
 import java.time.Instant;

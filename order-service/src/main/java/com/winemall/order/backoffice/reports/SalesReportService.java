@@ -17,7 +17,7 @@ import com.winemall.order.backoffice.statement.Ledger;
 import com.winemall.order.backoffice.statement.MoneyMovementRepository;
 import com.winemall.order.backoffice.workbooks.LookupCache;
 import com.winemall.order.backoffice.workbooks.StaffWorkbook;
-import com.winemall.spreadsheets.DateRange;
+import com.winemall.spreadsheets.export.DateRange;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.ZoneId;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package com.winemall.order.backoffice.reports;
 
-import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.SaleId;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.backoffice.reports.BookingSums.OfCustomer;
 import com.winemall.order.backoffice.reports.BookingSums.OfWine;
 import com.winemall.order.backoffice.statement.AmountBreakdown.NoWine;

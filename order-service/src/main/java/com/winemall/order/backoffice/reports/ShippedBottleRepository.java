@@ -7,7 +7,7 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.orders.core.payments.PaymentMode;
-import com.winemall.spreadsheets.DateRange;
+import com.winemall.spreadsheets.export.DateRange;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.List;
 import java.util.Objects;

@@ -15,7 +15,7 @@ import com.winemall.order.backoffice.statement.MoneyMovementRepository;
 import com.winemall.order.backoffice.workbooks.StaffWorkbook;
 import com.winemall.order.shop.BottleSizeClient;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.spreadsheets.DateRange;
+import com.winemall.spreadsheets.export.DateRange;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;

@@ -2,8 +2,8 @@ package com.winemall.order.backoffice.statement;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.SaleId;
+import com.winemall.contracts.order.PaymentMethod;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;

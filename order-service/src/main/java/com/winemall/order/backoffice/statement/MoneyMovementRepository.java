@@ -6,12 +6,12 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.SaleId;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.PaymentMode;
 import com.winemall.order.orders.core.pricing.Bill;
-import com.winemall.spreadsheets.DateRange;
+import com.winemall.spreadsheets.export.DateRange;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -4,8 +4,8 @@ import static com.winemall.order.backoffice.statement.AmountBreakdown.NONE;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.SaleId;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.backoffice.statement.Booking.Kind;
 import com.winemall.order.orders.core.pricing.Bill;
 import java.math.BigDecimal;

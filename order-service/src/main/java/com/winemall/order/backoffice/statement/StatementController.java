@@ -2,12 +2,12 @@ package com.winemall.order.backoffice.statement;
 
 import com.winemall.order.backoffice.workbooks.WorkbookService;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.spreadsheets.DateRange;
-import com.winemall.spreadsheets.XlsxWriter;
+import com.winemall.spreadsheets.export.DateRange;
+import com.winemall.spreadsheets.export.XlsxWriter;
 import com.winemall.starter.web.Caller;
-import com.winemall.starter.web.KnownParameters;
 import com.winemall.starter.web.heavy.HeavyWork;
 import com.winemall.starter.web.heavy.Workload;
+import com.winemall.starter.web.input.KnownParameters;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;

@@ -6,7 +6,7 @@ import com.winemall.order.orders.OrderChildRepository;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.billing.DepartedUnits;
 import com.winemall.order.orders.storage.OrderRepository;
-import com.winemall.starter.clients.api.DepartureLookupApi;
+import com.winemall.starter.clients.api.order.DepartureLookupApi;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.ArrayList;

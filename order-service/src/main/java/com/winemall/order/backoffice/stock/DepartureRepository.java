@@ -4,8 +4,8 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
-import com.winemall.starter.clients.api.DepartureLookupApi.DepartureLookup;
+import com.winemall.starter.clients.api.order.DepartureLookupApi.Departure;
+import com.winemall.starter.clients.api.order.DepartureLookupApi.DepartureLookup;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Duration;
 import java.util.List;

@@ -4,7 +4,7 @@ import com.winemall.order.backoffice.statement.MoneyMovementRepository;
 import com.winemall.order.backoffice.statement.MoneyMovementRepository.Sales;
 import com.winemall.order.backoffice.today.WorkloadRepository.PaidOrders;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.spreadsheets.DateRange;
+import com.winemall.spreadsheets.export.DateRange;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.Clock;

@@ -1,6 +1,6 @@
 package com.winemall.order.backoffice.workbooks;
 
-import com.winemall.spreadsheets.XlsxWriter;
+import com.winemall.spreadsheets.export.XlsxWriter;
 
 /// The headings of the workbooks' columns. `TrackingFile` reads the packing list back by those of
 /// the order, the carrier and the tracking number.

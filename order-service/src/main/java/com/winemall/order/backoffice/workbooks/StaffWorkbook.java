@@ -2,8 +2,8 @@ package com.winemall.order.backoffice.workbooks;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.settings.ShopSettings;
-import com.winemall.spreadsheets.RowSink;
-import com.winemall.spreadsheets.XlsxWriter;
+import com.winemall.spreadsheets.export.RowSink;
+import com.winemall.spreadsheets.export.XlsxWriter;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.List;

@@ -3,7 +3,7 @@ package com.winemall.order.backoffice.workbooks;
 import com.winemall.order.shop.SkuClient;
 import com.winemall.order.shop.UserClient;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.spreadsheets.XlsxWriter;
+import com.winemall.spreadsheets.export.XlsxWriter;
 import com.winemall.starter.web.Caller;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;

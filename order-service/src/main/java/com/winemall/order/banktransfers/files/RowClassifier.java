@@ -7,7 +7,7 @@ import static com.winemall.order.banktransfers.files.StatementQuestion.Meaning.P
 import static com.winemall.order.banktransfers.files.StatementQuestion.Meaning.REVERSAL;
 import static com.winemall.order.banktransfers.files.StatementQuestion.Meaning.SKIP;
 
-import com.winemall.contracts.TransferReference;
+import com.winemall.contracts.order.TransferReference;
 import com.winemall.order.banktransfers.files.StatementQuestion.Meaning;
 import com.winemall.order.banktransfers.files.StatementQuestion.Subject;
 import com.winemall.spreadsheets.MappedFile;

@@ -1,6 +1,6 @@
 package com.winemall.order.banktransfers.files;
 
-import com.winemall.spreadsheets.NumberReader;
+import com.winemall.spreadsheets.cells.NumberReader;
 import java.text.Normalizer;
 import java.util.Currency;
 import java.util.Locale;

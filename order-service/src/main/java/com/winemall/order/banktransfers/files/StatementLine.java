@@ -1,7 +1,7 @@
 package com.winemall.order.banktransfers.files;
 
 import com.winemall.contracts.Alphanumerics;
-import com.winemall.contracts.TransferReference;
+import com.winemall.contracts.order.TransferReference;
 import com.winemall.starter.secret.Sha256;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.LocalDate;

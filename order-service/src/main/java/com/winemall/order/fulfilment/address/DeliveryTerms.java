@@ -1,7 +1,7 @@
 package com.winemall.order.fulfilment.address;
 
 import com.winemall.contracts.Bottles;
-import com.winemall.contracts.DeliveryRate;
+import com.winemall.contracts.pricing.DeliveryRate;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.pricing.VatRate;
 import com.winemall.order.orders.core.rules.FulfilmentRules;

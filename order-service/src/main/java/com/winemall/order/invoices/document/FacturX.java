@@ -8,7 +8,7 @@ import static org.mustangproject.ZUGFeRD.model.TaxCategoryCodeTypeConstants.TAXE
 import static org.mustangproject.ZUGFeRD.model.TaxCategoryCodeTypeConstants.ZEROTAXPRODUCTS;
 
 import com.winemall.contracts.Alphanumerics;
-import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.PaymentMethod;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -1,7 +1,7 @@
 package com.winemall.order.invoices.document;
 
 import com.winemall.contracts.Language;
-import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.PaymentMethod;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.math.BigDecimal;
 import java.time.LocalDate;

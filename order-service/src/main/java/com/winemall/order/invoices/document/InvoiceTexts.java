@@ -1,9 +1,9 @@
 package com.winemall.order.invoices.document;
 
-import com.winemall.settings.Messages;
-import com.winemall.settings.ShopCurrency;
 import com.winemall.settings.Siren;
 import com.winemall.settings.delivery.VatArea;
+import com.winemall.settings.language.Messages;
+import com.winemall.settings.language.ShopCurrency;
 import com.winemall.settings.wine.WineTitles;
 import java.text.NumberFormat;
 import java.time.LocalDate;

@@ -1,6 +1,6 @@
 package com.winemall.order.orders.accounts;
 
-import com.winemall.starter.clients.api.CustomerOrderLookupApi;
+import com.winemall.starter.clients.api.order.CustomerOrderLookupApi;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.Set;

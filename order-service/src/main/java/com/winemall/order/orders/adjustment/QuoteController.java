@@ -1,7 +1,7 @@
 package com.winemall.order.orders.adjustment;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.WithdrawalReason;
+import com.winemall.contracts.order.WithdrawalReason;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.billing.Quote;
 import com.winemall.order.orders.core.order.Order;
@@ -11,7 +11,7 @@ import com.winemall.starter.involvement.NoStaffInvolvement;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.StrictBody;
+import com.winemall.starter.web.input.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;

@@ -2,12 +2,12 @@ package com.winemall.order.orders.limits;
 
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.order.orders.PlaceOrder;
 import com.winemall.order.orders.PlaceOrder.Outcome;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.CustomerLimits;
+import com.winemall.settings.sections.CustomerLimits;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package com.winemall.order.orders.limits;
 
-import com.winemall.audit.Resync;
+import com.winemall.audit.repair.Resync;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
 import org.springframework.context.annotation.Bean;

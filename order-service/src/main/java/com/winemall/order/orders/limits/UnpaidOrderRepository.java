@@ -6,7 +6,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.RetentionPolicy;

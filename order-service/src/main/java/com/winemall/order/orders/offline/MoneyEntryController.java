@@ -1,7 +1,7 @@
 package com.winemall.order.orders.offline;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.MoneyEntry.Kind;
 import com.winemall.order.orders.core.order.MoneyEntry.Means;

@@ -3,7 +3,7 @@ package com.winemall.order.orders.offline;
 import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.rules.OfflinePaymentRules.NewEntry;
 import com.winemall.starter.web.Caller;
-import com.winemall.starter.web.StrictBody;
+import com.winemall.starter.web.input.StrictBody;
 import java.util.UUID;
 
 /// The part of a request with which staff record money. Each endpoint has a record of its own,

@@ -1,6 +1,6 @@
 package com.winemall.order.orders.offline;
 
-import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.orders.PickupCodeGenerator;
 import com.winemall.order.orders.core.rules.OfflinePaymentRules.Choice;
 import com.winemall.order.orders.core.rules.OrderSettings;
@@ -13,7 +13,7 @@ import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.StrictBody;
+import com.winemall.starter.web.input.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;

@@ -1,6 +1,6 @@
 package com.winemall.order.orders.offline;
 
-import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderWatcherRegistry;
 import com.winemall.order.orders.core.order.Order;

@@ -13,7 +13,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.StrictBody;
+import com.winemall.starter.web.input.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;

@@ -1,6 +1,6 @@
 package com.winemall.order.orders.payments;
 
-import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.PaymentMethod;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package com.winemall.order.orders.payments;
 
-import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.orders.core.fulfilment.Store;
 import com.winemall.order.orders.core.rules.OrderSettings;
 import com.winemall.order.orders.storage.OrderRepository;

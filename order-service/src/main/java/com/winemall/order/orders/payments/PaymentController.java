@@ -4,7 +4,7 @@ import static com.winemall.order.orders.web.OrderProblem.rejected;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.orders.CheckoutGroupCommitter;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.Order;
@@ -28,8 +28,8 @@ import com.winemall.starter.web.BackpressureException;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.StrictBody;
 import com.winemall.starter.web.idempotency.SafeToRepeat;
+import com.winemall.starter.web.input.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.annotation.security.RolesAllowed;

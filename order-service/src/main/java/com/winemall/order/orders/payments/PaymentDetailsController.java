@@ -1,7 +1,7 @@
 package com.winemall.order.orders.payments;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.PaymentMethod;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;

@@ -1,6 +1,6 @@
 package com.winemall.order.orders.payments;
 
-import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.settings.payment.OfferedMethod;
 import com.winemall.starter.web.ProblemException;
 import jakarta.validation.constraints.NotNull;

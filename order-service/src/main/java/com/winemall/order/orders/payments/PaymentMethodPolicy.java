@@ -1,7 +1,7 @@
 package com.winemall.order.orders.payments;
 
 import com.winemall.contracts.CustomerGroupId;
-import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.payments.PaymentProvider;
 import com.winemall.order.orders.web.OrderProblem;

@@ -1,9 +1,9 @@
 package com.winemall.order.orders.placement;
 
 import com.winemall.contracts.CustomerGroupId;
-import com.winemall.contracts.PriceRequest;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.pricing.PriceRequest;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.web.NewFulfilment;

@@ -4,11 +4,11 @@ import static com.winemall.order.orders.storage.OrderRowMapper.SELECT;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.storage.OrderRowMapper;
-import com.winemall.spreadsheets.DateRange;
+import com.winemall.spreadsheets.export.DateRange;
 import java.text.Normalizer;
 import java.time.Instant;
 import java.util.List;

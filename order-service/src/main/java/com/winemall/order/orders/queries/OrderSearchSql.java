@@ -3,7 +3,7 @@ package com.winemall.order.orders.queries;
 import com.winemall.contracts.Alphanumerics;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.queries.OrderListRepository.Search;
-import com.winemall.spreadsheets.DateRange;
+import com.winemall.spreadsheets.export.DateRange;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -4,7 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.queries.SavedChoices.RecentAddress;
 import com.winemall.order.orders.storage.OrderRowMapper;

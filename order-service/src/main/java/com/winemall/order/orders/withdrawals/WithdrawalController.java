@@ -2,7 +2,7 @@ package com.winemall.order.orders.withdrawals;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.WithdrawalReason;
+import com.winemall.contracts.order.WithdrawalReason;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.calendar.ShopCalendar;
 import com.winemall.order.orders.core.order.Order;
@@ -24,7 +24,7 @@ import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.StrictBody;
+import com.winemall.starter.web.input.StrictBody;
 import com.winemall.tokens.Role;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;

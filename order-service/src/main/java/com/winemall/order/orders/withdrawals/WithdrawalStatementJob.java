@@ -1,7 +1,7 @@
 package com.winemall.order.orders.withdrawals;
 
-import com.winemall.contracts.EmailSyntax;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.user.EmailSyntax;
 import com.winemall.order.orders.queries.OrderListRepository;
 import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.shop.UserClient;

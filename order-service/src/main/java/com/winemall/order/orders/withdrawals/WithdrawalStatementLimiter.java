@@ -1,8 +1,8 @@
 package com.winemall.order.orders.withdrawals;
 
-import com.winemall.contracts.EmailSyntax;
-import com.winemall.contracts.Mailbox;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.user.EmailSyntax;
+import com.winemall.contracts.user.Mailbox;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.secret.Sha256;

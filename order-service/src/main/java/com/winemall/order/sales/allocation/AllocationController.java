@@ -14,7 +14,7 @@ import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.story.StoryRepository;
 import com.winemall.order.sales.web.SaleFinder;
 import com.winemall.order.sales.web.SaleProblemMapper;
-import com.winemall.starter.clients.api.SaleStory;
+import com.winemall.starter.clients.api.order.SaleStory;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;

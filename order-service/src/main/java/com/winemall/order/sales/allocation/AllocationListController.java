@@ -7,7 +7,7 @@ import com.winemall.order.sales.core.allocation.Share;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.web.SaleFinder;
 import com.winemall.order.shop.UserClient;
-import com.winemall.spreadsheets.CsvWriter;
+import com.winemall.spreadsheets.export.CsvWriter;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.heavy.HeavyWork;
 import com.winemall.starter.web.heavy.Workload;

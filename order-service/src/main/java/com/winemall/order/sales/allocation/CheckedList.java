@@ -1,7 +1,7 @@
 package com.winemall.order.sales.allocation;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EmailSyntax;
+import com.winemall.contracts.user.EmailSyntax;
 import com.winemall.order.sales.core.rules.NewAllocationList;
 import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.shop.UserClient.User;

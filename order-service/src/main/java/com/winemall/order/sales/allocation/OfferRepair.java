@@ -1,6 +1,6 @@
 package com.winemall.order.sales.allocation;
 
-import com.winemall.audit.Resync;
+import com.winemall.audit.repair.Resync;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.SaleChangeService;

@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.order.sales.web.SaleFinder;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
-import com.winemall.starter.web.StrictBody;
+import com.winemall.starter.web.input.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;

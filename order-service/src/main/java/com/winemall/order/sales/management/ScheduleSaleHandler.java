@@ -8,7 +8,7 @@ import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.story.StoryRepository;
 import com.winemall.order.sales.web.SaleFinder;
 import com.winemall.order.settings.pictures.ShopPictureRepository;
-import com.winemall.starter.clients.api.SaleStory;
+import com.winemall.starter.clients.api.order.SaleStory;
 import com.winemall.starter.web.ProblemException;
 import java.util.List;
 import java.util.Objects;

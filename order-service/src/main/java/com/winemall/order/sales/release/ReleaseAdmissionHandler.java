@@ -14,7 +14,7 @@ import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.orders.queries.BuyerRepository;
 import com.winemall.order.sales.SaleCache;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.Messages;
+import com.winemall.settings.language.Messages;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +108,8 @@ class ReleaseAdmissionHandler {
                                             it.quantity()))
                             .toList(),
                     null,
-                    TEXTS.forUnknownReader(currentSettings.get(), "release.admissionLost"));
+                    TEXTS.forUnknownReader(
+                            currentSettings.get().offeredLanguages(), "release.admissionLost"));
         }
     }
 }

@@ -3,7 +3,7 @@ package com.winemall.order.sales.story;
 import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.sales.web.SaleFinder;
 import com.winemall.order.settings.pictures.ShopPictureRepository;
-import com.winemall.starter.clients.api.SaleStory;
+import com.winemall.starter.clients.api.order.SaleStory;
 import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.PermitAll;

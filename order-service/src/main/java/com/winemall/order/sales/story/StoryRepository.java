@@ -1,7 +1,7 @@
 package com.winemall.order.sales.story;
 
 import com.winemall.contracts.SaleId;
-import com.winemall.starter.clients.api.SaleStory;
+import com.winemall.starter.clients.api.order.SaleStory;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;

@@ -1,7 +1,7 @@
 package com.winemall.order.sales.web;
 
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.starter.web.StrictBody;
+import com.winemall.starter.web.input.StrictBody;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;

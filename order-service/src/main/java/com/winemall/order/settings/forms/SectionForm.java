@@ -1,8 +1,8 @@
 package com.winemall.order.settings.forms;
 
-import com.winemall.settings.Section;
-import com.winemall.settings.SectionBuilder;
-import com.winemall.settings.SettingDefinition;
+import com.winemall.settings.sections.Section;
+import com.winemall.settings.sections.SectionBuilder;
+import com.winemall.settings.sections.SettingDefinition;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
 import java.util.ArrayList;

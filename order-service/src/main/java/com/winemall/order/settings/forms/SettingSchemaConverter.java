@@ -2,7 +2,7 @@ package com.winemall.order.settings.forms;
 
 import static io.swagger.v3.oas.models.Components.COMPONENTS_SCHEMAS_REF;
 
-import com.winemall.settings.SettingDefinition;
+import com.winemall.settings.sections.SettingDefinition;
 import io.swagger.v3.core.converter.AnnotatedType;
 import io.swagger.v3.core.converter.ModelConverter;
 import io.swagger.v3.core.converter.ModelConverterContext;

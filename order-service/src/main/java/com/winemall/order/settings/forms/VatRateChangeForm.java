@@ -1,7 +1,7 @@
 package com.winemall.order.settings.forms;
 
-import com.winemall.settings.Vat;
 import com.winemall.settings.delivery.VatRateChange;
+import com.winemall.settings.sections.Vat;
 import com.winemall.starter.web.ProblemException;
 import jakarta.validation.constraints.DecimalMax;
 import jakarta.validation.constraints.DecimalMin;

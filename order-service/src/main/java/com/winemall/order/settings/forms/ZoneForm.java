@@ -1,14 +1,14 @@
 package com.winemall.order.settings.forms;
 
-import com.winemall.contracts.DeliveryPrice;
-import com.winemall.settings.DeliveryOffer;
-import com.winemall.settings.Vat;
+import com.winemall.contracts.pricing.DeliveryPrice;
 import com.winemall.settings.delivery.DeliveryZone;
 import com.winemall.settings.delivery.PostalCodeFormat;
 import com.winemall.settings.delivery.PostalCodeRange;
 import com.winemall.settings.delivery.Tariff;
 import com.winemall.settings.delivery.VatRateChange;
 import com.winemall.settings.delivery.ZoneVat;
+import com.winemall.settings.sections.DeliveryOffer;
+import com.winemall.settings.sections.Vat;
 import com.winemall.starter.web.ProblemException;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.DecimalMax;

@@ -5,7 +5,7 @@ import com.winemall.order.shop.SkuClient;
 import com.winemall.starter.clients.LookupFailure;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
-import com.winemall.starter.clients.api.SkuApi;
+import com.winemall.starter.clients.api.product.SkuApi;
 import java.util.Collection;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import com.winemall.contracts.TransferReference;
+import com.winemall.contracts.order.TransferReference;
 import com.winemall.order.banktransfers.files.StatementQuestion.Meaning;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnMapping;

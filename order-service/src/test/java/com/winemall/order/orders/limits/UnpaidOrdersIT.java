@@ -8,8 +8,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.pricing.PricedLine;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.order.OrderServiceTest;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.order.orders.web.TokenSeparationOfDuties;
 import com.winemall.order.sales.InMemoryUserClient;
-import com.winemall.settings.AdultsOnly;
+import com.winemall.settings.law.AdultsOnly;
 import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.ProblemException;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.InstanceOfAssertFactories.list;
 
-import com.winemall.contracts.DeliveryPrice;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.pricing.DeliveryPrice;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.Store;
 import com.winemall.order.orders.core.fulfilment.StoreId;

@@ -6,7 +6,7 @@ import static com.winemall.order.providers.stripe.StripeStub.ACCEPTED_CARD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.orders.core.payments.Charge;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentProvider;

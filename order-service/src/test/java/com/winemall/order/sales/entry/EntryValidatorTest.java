@@ -3,7 +3,7 @@ package com.winemall.order.sales.entry;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.settings.AdultsOnly;
+import com.winemall.settings.law.AdultsOnly;
 import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;

@@ -8,7 +8,7 @@ import com.winemall.product.imports.sheet.SheetRow;
 import com.winemall.product.imports.text.NumberParser;
 import com.winemall.product.imports.text.WordParser;
 import com.winemall.product.wine.ProductField;
-import com.winemall.settings.ShopCurrency;
+import com.winemall.settings.language.ShopCurrency;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.MappedFile;
 import java.math.BigDecimal;

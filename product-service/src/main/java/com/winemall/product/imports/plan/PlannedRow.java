@@ -8,7 +8,7 @@ import com.winemall.product.imports.sheet.RemarkedRow;
 import com.winemall.product.wine.Translations;
 import com.winemall.product.wine.WineStatus;
 import com.winemall.product.wine.WineType;
-import com.winemall.settings.ConsumerLaw;
+import com.winemall.settings.law.ConsumerLaw;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import com.winemall.product.catalogue.ProductRowRepository;
 import com.winemall.product.wine.NewProduct;
 import com.winemall.product.wine.ProductField;
 import com.winemall.product.wine.ProductFieldBinder;
-import com.winemall.spreadsheets.CsvWriter;
+import com.winemall.spreadsheets.export.CsvWriter;
 import jakarta.validation.Validator;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,7 +1,7 @@
 package com.winemall.product.imports.text;
 
-import com.winemall.spreadsheets.DecimalMark;
-import com.winemall.spreadsheets.NumberReader;
+import com.winemall.spreadsheets.cells.DecimalMark;
+import com.winemall.spreadsheets.cells.NumberReader;
 import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.util.Locale;

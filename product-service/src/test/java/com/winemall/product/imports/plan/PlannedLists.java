@@ -11,7 +11,7 @@ import com.winemall.product.imports.sheet.ImportMode;
 import com.winemall.product.imports.sheet.ImportOptions;
 import com.winemall.product.imports.sheet.KnownWines;
 import com.winemall.product.imports.sheet.ProductSheet;
-import com.winemall.settings.ShopCurrency;
+import com.winemall.settings.language.ShopCurrency;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnMapping;
 import jakarta.validation.Validation;

@@ -8,7 +8,7 @@ import com.winemall.shop.Shop;
 import com.winemall.shop.ShopTest;
 import com.winemall.shop.growth.OrderHistory.Catalogue;
 import com.winemall.shop.growth.RequestTimer.Timing;
-import com.winemall.spreadsheets.XlsxWriter;
+import com.winemall.spreadsheets.export.XlsxWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

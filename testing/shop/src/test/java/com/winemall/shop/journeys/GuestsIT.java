@@ -4,7 +4,7 @@ import static com.winemall.shop.Shop.eventually;
 import static com.winemall.shop.Wine.PRICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.contracts.Mailbox;
+import com.winemall.contracts.user.Mailbox;
 import com.winemall.local.client.MailboxClient.Email;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.MallResponse;

@@ -49,6 +49,7 @@ public final class ArchitectureRules {
                                     "org.springframework.web..",
                                     "tools.jackson..",
                                     "com.winemall.starter.web",
+                                    "com.winemall.starter.web.input",
                                     "com.winemall.starter.database.jdbc.."))
                     .allowEmptyShould(true);
 

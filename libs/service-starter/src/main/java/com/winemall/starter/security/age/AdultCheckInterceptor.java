@@ -1,7 +1,7 @@
 package com.winemall.starter.security.age;
 
-import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.http.CataloguePaths;
+import com.winemall.settings.law.AdultsOnly;
 import com.winemall.starter.web.Caller;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

@@ -1,6 +1,6 @@
 package com.winemall.starter.security.age;
 
-import com.winemall.settings.AdultsOnly;
+import com.winemall.settings.law.AdultsOnly;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;

@@ -1,9 +1,9 @@
 package com.winemall.starter.web.server;
 
 import com.winemall.starter.web.Caller;
-import com.winemall.starter.web.Patch;
 import com.winemall.starter.web.ProblemWriter;
-import com.winemall.starter.web.StrictBody;
+import com.winemall.starter.web.input.Patch;
+import com.winemall.starter.web.input.StrictBody;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.test.Backends;
 import com.winemall.test.NeedsBackends;
 import java.time.Instant;

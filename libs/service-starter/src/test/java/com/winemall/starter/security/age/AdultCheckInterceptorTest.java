@@ -2,7 +2,7 @@ package com.winemall.starter.security.age;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.settings.AdultsOnly;
+import com.winemall.settings.law.AdultsOnly;
 import com.winemall.starter.web.ProblemException;
 import java.util.List;
 import java.util.UUID;

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.core.billing;
 
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.WithdrawalReason;
+import com.winemall.contracts.order.WithdrawalReason;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.pricing.AmountFor;
 import java.util.List;

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.core.billing;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.Repricing;
+import com.winemall.contracts.pricing.Repricing;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.pricing.Bill;
 import com.winemall.order.orders.core.pricing.LineItem;

@@ -2,7 +2,7 @@ package com.winemall.order.orders.core.billing;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.Repricing;
+import com.winemall.contracts.pricing.Repricing;
 import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.pricing.AmountFor;
 import com.winemall.order.orders.core.pricing.Bill;

@@ -1,6 +1,6 @@
 package com.winemall.order.orders.core.billing;
 
-import com.winemall.contracts.Repricing;
+import com.winemall.contracts.pricing.Repricing;
 
 /// The change in an order's amounts if units were removed, in minor units.
 ///

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.core.billing;
 
 import com.winemall.contracts.Bottles;
-import com.winemall.contracts.DeliveryRate;
+import com.winemall.contracts.pricing.DeliveryRate;
 import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.pricing.BillingBasis;
 import com.winemall.order.orders.core.pricing.LineItem;

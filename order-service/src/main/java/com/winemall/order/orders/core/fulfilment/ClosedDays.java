@@ -1,6 +1,6 @@
 package com.winemall.order.orders.core.fulfilment;
 
-import com.winemall.contracts.QuietHours;
+import com.winemall.contracts.order.QuietHours;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

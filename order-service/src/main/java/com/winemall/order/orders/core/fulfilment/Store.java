@@ -1,8 +1,8 @@
 package com.winemall.order.orders.core.fulfilment;
 
 import com.winemall.contracts.LocalizedText;
-import com.winemall.settings.PickupOffer;
-import com.winemall.settings.PickupOffer.PickupStore;
+import com.winemall.settings.sections.PickupOffer;
+import com.winemall.settings.sections.PickupOffer.PickupStore;
 import java.util.List;
 
 /// A pick-up location.

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.core.order;
 
-import com.winemall.contracts.PriceRequest;
-import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.pricing.PriceRequest;
+import com.winemall.contracts.pricing.PromoCode;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package com.winemall.order.orders.core.order;
 
-import com.winemall.contracts.DeliveryRate;
+import com.winemall.contracts.pricing.DeliveryRate;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.Store;
 import com.winemall.order.orders.core.fulfilment.StoreId;

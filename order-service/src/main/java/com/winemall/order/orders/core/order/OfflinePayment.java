@@ -1,6 +1,6 @@
 package com.winemall.order.orders.core.order;
 
-import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.orders.core.fulfilment.Pickup;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;

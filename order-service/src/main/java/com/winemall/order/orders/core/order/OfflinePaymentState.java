@@ -1,7 +1,7 @@
 package com.winemall.order.orders.core.order;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.order.OrderRevision.Change;

@@ -2,10 +2,10 @@ package com.winemall.order.orders.core.order;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PriceRequest;
 import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.pricing.DeliveryRate;
+import com.winemall.contracts.pricing.PriceRequest;
 import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.core.payments;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.orders.core.pricing.Bill;
 import com.winemall.order.orders.core.pricing.VatRate;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package com.winemall.order.orders.core.pricing;
 
 import com.winemall.contracts.Bottles;
-import com.winemall.contracts.PriceTerms;
-import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
+import com.winemall.contracts.pricing.PriceTerms;
+import com.winemall.contracts.pricing.PricedLine;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Objects;

@@ -1,11 +1,11 @@
 package com.winemall.order.orders.core.pricing;
 
 import com.winemall.contracts.LocalizedText;
-import com.winemall.contracts.NamedSaving;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.PriceTerms;
-import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.pricing.NamedSaving;
+import com.winemall.contracts.pricing.PriceTerms;
+import com.winemall.contracts.pricing.PricedLine;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.core.pricing;
 
-import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.order.PurchaseVat;
+import com.winemall.contracts.pricing.DeliveryRate;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.math.BigDecimal;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.core.pricing;
 
-import com.winemall.settings.Vat;
 import com.winemall.settings.delivery.DeliveryZone;
+import com.winemall.settings.sections.Vat;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.LocalDate;

@@ -2,9 +2,9 @@ package com.winemall.order.orders.core.refunds;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.WithdrawalReason;
+import com.winemall.contracts.order.WithdrawalReason;
+import com.winemall.contracts.pricing.PricedLine;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package com.winemall.order.orders.core.refunds;
 import com.winemall.order.orders.core.fulfilment.ClosedDays;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
-import com.winemall.settings.ConsumerLaw;
+import com.winemall.settings.law.ConsumerLaw;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -3,7 +3,7 @@ package com.winemall.order.orders.core.rules;
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.WithdrawalReason;
+import com.winemall.contracts.order.WithdrawalReason;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.billing.AdjustOrder.Outcome;
 import com.winemall.order.orders.core.billing.Adjustment;

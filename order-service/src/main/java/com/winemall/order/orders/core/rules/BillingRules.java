@@ -1,6 +1,6 @@
 package com.winemall.order.orders.core.rules;
 
-import com.winemall.contracts.DeliveryRate;
+import com.winemall.contracts.pricing.DeliveryRate;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.billing.AdjustmentId;
 import com.winemall.order.orders.core.billing.BillChange;

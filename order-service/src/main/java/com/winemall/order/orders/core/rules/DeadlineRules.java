@@ -1,7 +1,7 @@
 package com.winemall.order.orders.core.rules;
 
-import com.winemall.contracts.PaymentMethod;
-import com.winemall.contracts.QuietHours;
+import com.winemall.contracts.order.PaymentMethod;
+import com.winemall.contracts.order.QuietHours;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.fulfilment.Pickup;
 import com.winemall.order.orders.core.order.Order;

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.core.rules;
 
 import com.winemall.contracts.Bottles;
-import com.winemall.contracts.DeliveryRate;
+import com.winemall.contracts.pricing.DeliveryRate;
 import com.winemall.order.orders.core.billing.BoxMember;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;

@@ -1,11 +1,7 @@
 package com.winemall.order.orders.core.rules;
 
 import com.winemall.contracts.AdjustedLine;
-import com.winemall.contracts.NamedSaving;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.PricedLine;
-import com.winemall.contracts.PromoCode;
-import com.winemall.contracts.Repricing;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OfflinePaymentRecorded;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
@@ -18,6 +14,10 @@ import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.order.Purchase;
+import com.winemall.contracts.pricing.NamedSaving;
+import com.winemall.contracts.pricing.PricedLine;
+import com.winemall.contracts.pricing.PromoCode;
+import com.winemall.contracts.pricing.Repricing;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.Shipment;

@@ -1,6 +1,6 @@
 package com.winemall.order.orders.core.rules;
 
-import com.winemall.contracts.DeliveryRate;
+import com.winemall.contracts.pricing.DeliveryRate;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.FulfilmentSettings;
 import com.winemall.order.orders.core.order.OrderTimes;
@@ -8,10 +8,10 @@ import com.winemall.order.orders.core.payments.PaymentMode;
 import com.winemall.order.orders.core.payments.PaymentSettings;
 import com.winemall.order.orders.core.pricing.Conditions;
 import com.winemall.order.orders.core.pricing.VatRate;
-import com.winemall.settings.ConsumerLaw;
-import com.winemall.settings.TimesToPay;
-import com.winemall.settings.Vat;
 import com.winemall.settings.delivery.VatArea;
+import com.winemall.settings.law.ConsumerLaw;
+import com.winemall.settings.sections.TimesToPay;
+import com.winemall.settings.sections.Vat;
 import java.time.Instant;
 import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package com.winemall.order.orders.core.rules;
 
-import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.orders.core.order.Order;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package com.winemall.order.orders.core.rules;
 
-import com.winemall.contracts.PaymentMethod;
-import com.winemall.contracts.QuietHours;
 import com.winemall.contracts.order.OrderEvent.PaymentMethodChosen;
 import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
+import com.winemall.contracts.order.PaymentMethod;
+import com.winemall.contracts.order.QuietHours;
 import com.winemall.contracts.order.TransferAccount;
 import com.winemall.order.orders.core.order.OfflinePayment;
 import com.winemall.order.orders.core.order.Order;

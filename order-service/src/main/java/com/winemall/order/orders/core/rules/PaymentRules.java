@@ -1,8 +1,8 @@
 package com.winemall.order.orders.core.rules;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.FulfilmentSettings;
 import com.winemall.order.orders.core.order.Order;

@@ -13,7 +13,7 @@ import com.winemall.order.orders.core.order.FulfilmentSettings;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
-import com.winemall.settings.PickupOffer.PickupStore;
+import com.winemall.settings.sections.PickupOffer.PickupStore;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

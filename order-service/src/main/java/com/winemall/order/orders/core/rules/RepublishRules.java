@@ -1,13 +1,13 @@
 package com.winemall.order.orders.core.rules;
 
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OfflinePaymentRecorded;
 import com.winemall.contracts.order.OrderEvent.OfflinePaymentRecorded.Kind;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.Purchase;
+import com.winemall.contracts.pricing.PricedLine;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.Order;

@@ -1,11 +1,11 @@
 package com.winemall.order.orders.core.rules;
 
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
+import com.winemall.contracts.order.WithdrawalReason;
+import com.winemall.contracts.pricing.PricedLine;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.billing.Quote;

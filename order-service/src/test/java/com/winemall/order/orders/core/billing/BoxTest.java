@@ -2,11 +2,11 @@ package com.winemall.order.orders.core.billing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.contracts.DeliveryPrice;
-import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.pricing.DeliveryPrice;
+import com.winemall.contracts.pricing.DeliveryRate;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.pricing.AmountFor;
 import com.winemall.order.orders.core.pricing.Bill;

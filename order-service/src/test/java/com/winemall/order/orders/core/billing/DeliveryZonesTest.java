@@ -2,10 +2,10 @@ package com.winemall.order.orders.core.billing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.contracts.DeliveryPrice;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.pricing.DeliveryPrice;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.Checkout;

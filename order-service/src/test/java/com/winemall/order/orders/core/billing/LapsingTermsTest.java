@@ -13,9 +13,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.Repricing;
-import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
+import com.winemall.contracts.order.WithdrawalReason;
+import com.winemall.contracts.pricing.Repricing;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.pricing.AmountFor;
 import java.util.List;

@@ -7,12 +7,12 @@ import static com.winemall.order.orders.core.StoredOrder.aDozenWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.PromoCodeTerms;
-import com.winemall.contracts.Repricing;
-import com.winemall.contracts.WineSelection;
-import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
+import com.winemall.contracts.order.WithdrawalReason;
+import com.winemall.contracts.pricing.PromoCodeTerms;
+import com.winemall.contracts.pricing.Repricing;
+import com.winemall.contracts.pricing.WineSelection;
 import com.winemall.order.orders.core.payments.PaymentProvider;
 import java.util.List;
 import org.junit.jupiter.api.Test;

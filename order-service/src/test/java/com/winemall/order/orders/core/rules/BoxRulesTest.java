@@ -8,13 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.DeliveryPrice;
-import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.PaymentMethod;
+import com.winemall.contracts.pricing.DeliveryPrice;
+import com.winemall.contracts.pricing.DeliveryRate;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.billing.AmountOwed;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;

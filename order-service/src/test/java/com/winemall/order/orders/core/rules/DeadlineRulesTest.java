@@ -9,8 +9,8 @@ import static com.winemall.order.orders.core.StoredOrder.dispute;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;

@@ -6,8 +6,8 @@ import static com.winemall.order.orders.core.StoredOrder.ID;
 import static com.winemall.order.orders.core.StoredOrder.anOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.order.orders.core.StoredOrder;

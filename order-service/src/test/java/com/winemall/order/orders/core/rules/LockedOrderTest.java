@@ -21,7 +21,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.WhenOutOfStock;
@@ -31,6 +30,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
+import com.winemall.contracts.pricing.DeliveryRate;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.Checkout;

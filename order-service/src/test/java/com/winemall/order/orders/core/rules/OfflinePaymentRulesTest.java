@@ -1,7 +1,7 @@
 package com.winemall.order.orders.core.rules;
 
-import static com.winemall.contracts.PaymentMethod.AT_PICKUP;
-import static com.winemall.contracts.PaymentMethod.TRANSFER;
+import static com.winemall.contracts.order.PaymentMethod.AT_PICKUP;
+import static com.winemall.contracts.order.PaymentMethod.TRANSFER;
 import static com.winemall.order.orders.core.StoredOrder.CUSTOMER;
 import static com.winemall.order.orders.core.StoredOrder.ID;
 import static com.winemall.order.orders.core.StoredOrder.TOTAL;
@@ -13,9 +13,6 @@ import static com.winemall.order.orders.core.order.OrderStatus.PREPARING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.DeliveryPrice;
-import com.winemall.contracts.PaymentMethod;
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OfflinePaymentRecorded;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
@@ -28,7 +25,10 @@ import com.winemall.contracts.order.OrderEvent.PaymentMethodChosen;
 import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.order.OrderEvent.ReadinessUndone;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.contracts.order.TransferAccount;
+import com.winemall.contracts.pricing.DeliveryPrice;
+import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.order.orders.core.StoredOrder;
@@ -63,10 +63,10 @@ import com.winemall.order.orders.core.rules.ReinstatementRules.Outcome.NotPossib
 import com.winemall.order.orders.core.rules.ReinstatementRules.Outcome.Placed;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.order.providers.InMemoryPaymentProvider;
-import com.winemall.settings.Vat;
 import com.winemall.settings.delivery.DeliveryZone;
 import com.winemall.settings.delivery.Tariff;
 import com.winemall.settings.delivery.VatRateChange;
+import com.winemall.settings.sections.Vat;
 import com.winemall.starter.web.Caller;
 import com.winemall.tokens.Role;
 import java.math.BigDecimal;

@@ -8,10 +8,10 @@ import static com.winemall.order.orders.core.StoredOrder.TO_ADDRESS;
 import static com.winemall.order.orders.core.StoredOrder.day;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderUpdated;
 import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.payments.PaymentProvider;

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
+import com.winemall.contracts.pricing.PricedLine;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.payments.PaymentMode;

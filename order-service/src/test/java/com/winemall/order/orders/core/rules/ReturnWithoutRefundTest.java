@@ -10,10 +10,10 @@ import static com.winemall.order.orders.core.StoredOrder.anOrderOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.winemall.contracts.Repricing;
-import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
+import com.winemall.contracts.order.WithdrawalReason;
+import com.winemall.contracts.pricing.Repricing;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.rules.WithdrawalRules.Outcome;

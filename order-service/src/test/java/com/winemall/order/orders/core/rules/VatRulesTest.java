@@ -2,12 +2,12 @@ package com.winemall.order.orders.core.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.contracts.DeliveryPrice;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.PurchaseVat;
 import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
+import com.winemall.contracts.pricing.DeliveryPrice;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.billing.DestinationChange;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
@@ -18,11 +18,11 @@ import com.winemall.order.orders.core.payments.PaymentProvider.Captured;
 import com.winemall.order.orders.core.pricing.VatRate;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import com.winemall.settings.InitialSettings;
-import com.winemall.settings.Vat;
 import com.winemall.settings.delivery.DeliveryZone;
 import com.winemall.settings.delivery.Tariff;
 import com.winemall.settings.delivery.VatRateChange;
 import com.winemall.settings.delivery.ZoneVat;
+import com.winemall.settings.sections.Vat;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;

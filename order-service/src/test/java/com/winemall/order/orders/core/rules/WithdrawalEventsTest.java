@@ -8,10 +8,10 @@ import static com.winemall.order.orders.core.StoredOrder.anOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.LocalizedText;
-import com.winemall.contracts.PricedLine;
-import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
+import com.winemall.contracts.order.WithdrawalReason;
+import com.winemall.contracts.pricing.PricedLine;
 import com.winemall.order.orders.core.StoredOrder;
 import java.util.List;
 import java.util.UUID;

@@ -15,10 +15,10 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
+import com.winemall.contracts.order.WithdrawalReason;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;

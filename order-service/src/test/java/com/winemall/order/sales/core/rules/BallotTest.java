@@ -11,9 +11,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
+import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.order.SaleNotice.BallotWinReduced;
 import com.winemall.contracts.reply.AllotmentReply;

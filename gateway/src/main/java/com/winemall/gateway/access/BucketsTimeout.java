@@ -1,7 +1,0 @@
-package com.winemall.gateway.access;
-
-import java.time.Duration;
-
-/// How long a request waits for Redis before the gateway uses its [LocalTokenBucketStore]. Tests
-/// use a longer time.
-public record BucketsTimeout(Duration value) {}

@@ -1,9 +1,0 @@
-package com.winemall.gateway.access;
-
-/// The token bucket of one person or one address.
-record Limit(String key, RateLimitSettings.Bucket size) {
-
-    long microsPerToken() {
-        return Math.max(1, Math.round(1_000_000 / size.rate()));
-    }
-}

@@ -1,7 +1,0 @@
-package com.winemall.contracts;
-
-/// What a basket or an order saves through one automatic discount or mixed case.
-///
-/// @param name the name of the discount or the case
-/// @param amount the saving, in minor units of the shop's currency
-public record NamedSaving(LocalizedText name, long amount) {}

@@ -1,0 +1,302 @@
+package com.winemall.contracts.pricing;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.ProductId;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The automatic discounts and mixed cases under which an order was priced. [#savingsOn] is the one
+/// pricing function of the quote, the order and all later changes (ADR 112). Amounts are in minor
+/// units.
+///
+/// @param wines what the terms need to know about each wine of the order
+/// @param rules the automatic discounts that the customer could get
+/// @param cases the mixed cases that the order's lines fill
+/// @param promoCode the terms of the redeemed promo code; absent if the order has none, or if each
+///   unit keeps its share of the code's discount
+@JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
+public record PriceTerms(
+        List<Wine> wines,
+        List<Rule> rules,
+        List<MixedCase> cases,
+        @Nullable PromoCodeTerms promoCode)
+        implements PriceTermsBuilder.With {
+
+    public static final PriceTerms NONE = new PriceTerms(List.of(), List.of(), List.of());
+
+    public PriceTerms {
+        wines = List.copyOf(wines);
+        rules = List.copyOf(rules);
+        cases = List.copyOf(cases);
+    }
+
+    /// Creates terms without a promo code.
+    public PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cases) {
+        this(wines, rules, cases, null);
+    }
+
+    /// Returns whether there is an automatic discount or a mixed case.
+    public boolean offersSavings() {
+        return !(rules.isEmpty() && cases.isEmpty());
+    }
+
+    /// Returns whether a wine that saves this amount is neither reduced nor discounted.
+    public boolean isFullPrice(ProductId wine, long saving) {
+        return saving == 0 && !wineOf(wine).map(Wine::reduced).orElse(false);
+    }
+
+    /// Returns the wine's type, or null if it is unknown.
+    public @Nullable String typeOf(ProductId wine) {
+        return wineOf(wine).map(Wine::type).orElse(null);
+    }
+
+    /// Returns what these lines save on their list prices.
+    ///
+    /// Each complete mixed case saves the difference to its own price. The units beyond those of
+    /// the ordered cases are singles, and each line's singles get its best rule. Reduced wines
+    /// count towards a minimum and get nothing. Goods do neither.
+    ///
+    /// @param lines one line for each wine
+    public List<Saving> savingsOn(List<PricedLine> lines) {
+        List<Saving> savings = new ArrayList<>();
+        completeCasesIn(quantitiesOf(lines)).forEach(it -> savings.addAll(it.savingsOn(lines)));
+        var singleLines = singlesBeyond(cases, lines);
+        var reached =
+                rules.stream()
+                        .filter(it -> bottlesFor(it, singleLines) >= it.minimumBottles())
+                        .toList();
+        for (var line : singleLines) {
+            reached.stream()
+                    .filter(rule -> benefits(line, rule))
+                    .max(Comparator.comparingInt(Rule::percent))
+                    .ifPresent(rule ->
+                            savings.add(
+                                    new Saving(
+                                            line.productId(), rule.name(), rule.savingOn(line))));
+        }
+        savings.removeIf(it -> it.amount() == 0);
+        return savings;
+    }
+
+    /// Returns the sum of [#savingsOn] for each wine that saves anything.
+    public Map<ProductId, Long> savingsByWine(List<PricedLine> lines) {
+        return sumByWine(savingsOn(lines));
+    }
+
+    /// Like [#savingsByWine], for a caller that already has the result of [#savingsOn].
+    public static Map<ProductId, Long> sumByWine(List<Saving> savings) {
+        return savings.stream()
+                .collect(Collectors.toMap(Saving::productId, Saving::amount, Long::sum));
+    }
+
+    /// Returns the sum of [#savingsOn] for each rule and mixed case that saves anything.
+    public List<NamedSaving> savingsByName(List<PricedLine> lines) {
+        return sumByName(savingsOn(lines));
+    }
+
+    /// Like [#savingsByName], for a caller that already has the savings of each wine.
+    public static List<NamedSaving> sumByName(List<Saving> savings) {
+        Map<LocalizedText, Long> sums = new LinkedHashMap<>();
+        savings.forEach(it -> sums.merge(it.name(), it.amount(), Long::sum));
+        return sums.entrySet().stream()
+                .filter(it -> it.getValue() != 0)
+                .map(it -> new NamedSaving(it.getKey(), it.getValue()))
+                .toList();
+    }
+
+    /// Returns the lines as the customer chose them: each complete mixed case as one line at the
+    /// list price of its bottles, and then the other units. The ID of such a line is that of the
+    /// case.
+    public List<PricedLine> itemsOf(List<PricedLine> lines) {
+        var complete = completeCasesIn(quantitiesOf(lines));
+        return Stream.concat(
+                        complete.stream().map(it -> it.asLine(lines)),
+                        singlesBeyond(complete, lines).stream().filter(it -> it.quantity() > 0))
+                .toList();
+    }
+
+    /// Returns the mixed cases that these units fill, each with the number of its complete cases.
+    /// An earlier case gets the units first.
+    public List<MixedCase> completeCasesIn(Map<ProductId, Integer> units) {
+        var left = new HashMap<>(units);
+        List<MixedCase> complete = new ArrayList<>();
+        for (var mixed : cases) {
+            var filled = mixed.limitedTo(left);
+            if (filled.quantity() > 0) {
+                complete.add(filled);
+                filled.parts()
+                        .forEach(it ->
+                                left.merge(
+                                        it.productId(),
+                                        -it.quantity() * filled.quantity(),
+                                        Integer::sum));
+            }
+        }
+        return List.copyOf(complete);
+    }
+
+    /// Returns these terms for another order: with only the mixed cases that the units fill, and
+    /// without the promo code.
+    public PriceTerms withCompleteCasesIn(Map<ProductId, Integer> units) {
+        return withCases(completeCasesIn(units));
+    }
+
+    /// Returns the bottles of these singles that count towards a rule's minimum.
+    public int bottlesFor(Rule rule, List<PricedLine> singles) {
+        return singles.stream()
+                .filter(it -> isSelected(it, rule))
+                .mapToInt(it -> it.bottles().count())
+                .sum();
+    }
+
+    /// Returns whether a line's singles get a rule's discount once its minimum is reached.
+    public boolean benefits(PricedLine line, Rule rule) {
+        return isSelected(line, rule)
+                && line.bottles().count() > 0
+                && !wineOf(line.productId()).map(Wine::reduced).orElse(false);
+    }
+
+    public Optional<Wine> wineOf(ProductId id) {
+        return wines.stream().filter(it -> it.productId().equals(id)).findAny();
+    }
+
+    private boolean isSelected(PricedLine line, Rule rule) {
+        return rule.wines().includes(line.productId(), typeOf(line.productId()));
+    }
+
+    private static List<PricedLine> singlesBeyond(List<MixedCase> cases, List<PricedLine> lines) {
+        return lines.stream()
+                .map(line -> {
+                    int packed = cases.stream().mapToInt(it -> it.unitsOf(line.productId())).sum();
+                    return line.withQuantity(Math.max(0, line.quantity() - packed));
+                })
+                .toList();
+    }
+
+    private static Map<ProductId, Integer> quantitiesOf(List<PricedLine> lines) {
+        return lines.stream()
+                .collect(
+                        Collectors.toMap(
+                                PricedLine::productId, PricedLine::quantity, Integer::sum));
+    }
+
+    /// The facts about an ordered product that decide which discounts apply to it.
+    ///
+    /// @param type the wine type, such as `RED`
+    /// @param reduced whether the wine is sold below its regular price
+    public record Wine(ProductId productId, String type, boolean reduced) {}
+
+    /// An automatic discount.
+    ///
+    /// @param percent the discount, from 1 to 100
+    /// @param minimumBottles the bottles of the selected wines that an order needs
+    public record Rule(LocalizedText name, int percent, int minimumBottles, WineSelection wines) {
+
+        /// Rounds down for each unit, so that all units of a line have the same price.
+        private long savingOn(PricedLine line) {
+            return Math.multiplyExact(
+                    Math.multiplyExact(line.unitPrice(), percent) / 100, line.quantity());
+        }
+    }
+
+    /// A selection of wines at one price, and how many of it the customer orders.
+    ///
+    /// @param price the price of one case
+    /// @param quantity the number of cases ordered
+    /// @param parts the units of each wine in one case
+    @RecordBuilder
+    public record MixedCase(UUID id, LocalizedText name, long price, int quantity, List<Part> parts)
+            implements PriceTermsMixedCaseBuilder.With {
+
+        public MixedCase {
+            parts = List.copyOf(parts);
+        }
+
+        private MixedCase limitedTo(Map<ProductId, Integer> units) {
+            int complete =
+                    parts.stream()
+                            .mapToInt(it -> units.getOrDefault(it.productId(), 0) / it.quantity())
+                            .reduce(quantity, Math::min);
+            return withQuantity(complete);
+        }
+
+        /// Returns the units of a wine in all of these cases.
+        public int unitsOf(ProductId wine) {
+            return parts.stream()
+                    .filter(it -> it.productId().equals(wine))
+                    .mapToInt(it -> it.quantity() * quantity)
+                    .sum();
+        }
+
+        private PricedLine asLine(List<PricedLine> lines) {
+            return new PricedLine(
+                    new ProductId(id), name, listPriceIn(lines), quantity, bottlesIn(lines));
+        }
+
+        private long listPriceIn(List<PricedLine> lines) {
+            return parts.stream().mapToLong(it -> it.listPriceIn(lines)).sum();
+        }
+
+        private int bottlesIn(List<PricedLine> lines) {
+            return parts.stream()
+                    .flatMap(part ->
+                            lines.stream()
+                                    .filter(it -> it.productId().equals(part.productId()))
+                                    .map(it -> it.withQuantity(part.quantity())))
+                    .mapToInt(it -> it.bottles().count())
+                    .sum();
+        }
+
+        /// Shares the saving by list price. The running total is rounded, so the shares sum
+        /// exactly.
+        private List<Saving> savingsOn(List<PricedLine> lines) {
+            long listPrice = listPriceIn(lines);
+            if (listPrice <= price) {
+                return List.of();
+            }
+            List<Saving> savings = new ArrayList<>();
+            long cumulativePrice = 0;
+            long shared = 0;
+            for (var part : parts) {
+                cumulativePrice += part.listPriceIn(lines);
+                long next =
+                        BigInteger.valueOf(listPrice - price)
+                                .multiply(BigInteger.valueOf(cumulativePrice))
+                                .divide(BigInteger.valueOf(listPrice))
+                                .longValueExact();
+                savings.add(new Saving(part.productId(), name, (next - shared) * quantity));
+                shared = next;
+            }
+            return List.copyOf(savings);
+        }
+    }
+
+    /// The units of one wine in a mixed case.
+    public record Part(ProductId productId, int quantity) {
+
+        private long listPriceIn(List<PricedLine> lines) {
+            return lines.stream()
+                    .filter(it -> it.productId().equals(productId))
+                    .mapToLong(it -> it.unitPrice() * quantity)
+                    .sum();
+        }
+    }
+
+    /// What one wine saves through one rule or mixed case.
+    ///
+    /// @param name the name of the rule or the case
+    public record Saving(ProductId productId, LocalizedText name, long amount) {}
+}

@@ -1,9 +1,0 @@
-package com.winemall.settings;
-
-/// The scope of age verification.
-public enum AdultsOnly {
-    OFF,
-    ORDER,
-    /// Proof of age is needed to order, and also to see wines, sales and coupon campaigns.
-    ACCESS
-}
