@@ -2,8 +2,8 @@ package com.winemall.order.settings;
 
 import com.winemall.order.settings.CurrencyChangePolicy.CurrencyPreview;
 import com.winemall.order.settings.SettingsViewAssembler.SettingsView;
-import com.winemall.order.settings.forms.SettingsForms.Edit;
-import com.winemall.order.settings.forms.SettingsForms.RegionForm;
+import com.winemall.order.settings.forms.Edit;
+import com.winemall.order.settings.forms.ShopForms.RegionForm;
 import com.winemall.order.settings.forms.VatRateChangeForm;
 import com.winemall.settings.ShopSettings;
 import com.winemall.settings.sections.Section;

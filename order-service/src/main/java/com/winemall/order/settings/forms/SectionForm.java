@@ -53,7 +53,7 @@ public interface SectionForm<S extends Section> {
         try {
             Object value = node == null ? null : json.treeToValue(node, setting.type());
             if (value instanceof String text) {
-                return setting.isNullable() ? SettingsForms.unlessBlank(text) : text.strip();
+                return setting.isNullable() ? FormValues.unlessBlank(text) : text.strip();
             }
             return value;
         } catch (JacksonException _) {

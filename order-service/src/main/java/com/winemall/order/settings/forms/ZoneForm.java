@@ -130,7 +130,7 @@ record ZoneForm(
         requireRisingPrices(path + "prices");
         var codes =
                 countries.stream()
-                        .map(it -> SettingsForms.requireCountry(path + "countries", it))
+                        .map(it -> FormValues.requireCountry(path + "countries", it))
                         .distinct()
                         .sorted()
                         .toList();
