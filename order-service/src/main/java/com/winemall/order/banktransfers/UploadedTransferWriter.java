@@ -26,19 +26,19 @@ class UploadedTransferWriter {
 
     private final BankTransferRepository transfers;
     private final ReversedEntryFinder reversedEntries;
-    private final RefundDebitFinder refundDebits;
+    private final DebitMatcher debitMatcher;
     private final OrderChangeService orderChanges;
     private final IdGenerator ids;
 
     UploadedTransferWriter(
             BankTransferRepository transfers,
             ReversedEntryFinder reversedEntries,
-            RefundDebitFinder refundDebits,
+            DebitMatcher debitMatcher,
             OrderChangeService orderChanges,
             IdGenerator ids) {
         this.transfers = transfers;
         this.reversedEntries = reversedEntries;
-        this.refundDebits = refundDebits;
+        this.debitMatcher = debitMatcher;
         this.orderChanges = orderChanges;
         this.ids = ids;
     }
@@ -67,7 +67,7 @@ class UploadedTransferWriter {
         var duplicates = DuplicateTransferFinder.among(uploaded, ofDays);
         var parts = ofDays.stream().collect(Collectors.groupingBy(BankTransfer::wholeId));
         var refunds =
-                refundDebits.among(
+                debitMatcher.refundsAmong(
                         uploaded.stream().filter(it -> !duplicates.containsKey(it.id())).toList());
         var changes = new TransferChanges();
         for (int i = 0; i < uploaded.size(); i++) {

@@ -1,22 +1,16 @@
 package com.winemall.order.banktransfers;
 
-import com.winemall.contracts.OrderId;
 import com.winemall.order.banktransfers.BankTransfer.NotCountedReason;
 import com.winemall.order.banktransfers.files.StatementLine;
-import com.winemall.order.orders.core.order.MoneyEntry;
-import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.core.refunds.RefundState;
-import com.winemall.order.orders.refunds.RefundRepository;
+import com.winemall.order.orders.refunds.PaidRefundFinder;
+import com.winemall.order.orders.refunds.PaidRefundFinder.PaidRefund;
 import com.winemall.settings.CurrentSettings;
 import java.time.Clock;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -26,7 +20,7 @@ import org.springframework.stereotype.Component;
 /// Finds the debits that are the shop's own refunds. Each refund that staff have recorded as paid
 /// explains one debit, so a second debit of the same amount is reviewed.
 @Component
-class RefundDebitFinder {
+class DebitMatcher {
 
     /// The maximum number of days between a debit's booking date and the day on which staff
     /// recorded its refund.
@@ -34,14 +28,14 @@ class RefundDebitFinder {
 
     private final BankTransferRepository transfers;
     private final OrderMatcher matcher;
-    private final RefundRepository refunds;
+    private final PaidRefundFinder refunds;
     private final CurrentSettings settings;
     private final Clock clock;
 
-    RefundDebitFinder(
+    DebitMatcher(
             BankTransferRepository transfers,
             OrderMatcher matcher,
-            RefundRepository refunds,
+            PaidRefundFinder refunds,
             CurrentSettings settings,
             Clock clock) {
         this.transfers = transfers;
@@ -53,7 +47,7 @@ class RefundDebitFinder {
 
     /// Returns the IDs of the new transfers that a refund explains. Call it under the lock of the
     /// transfers, before they are stored.
-    Set<UUID> among(List<BankTransfer> added) {
+    Set<UUID> refundsAmong(List<BankTransfer> added) {
         var debits =
                 added.stream()
                         .filter(it -> it.notCountedReason() == NotCountedReason.DEBIT)
@@ -66,7 +60,9 @@ class RefundDebitFinder {
                 Stream.concat(transfers.debitsWithAmountsOf(debits).stream(), debits.stream())
                         .toList();
         var named = matcher.namedBy(all);
-        var paidRefunds = paidRefundsOf(named.values().stream().flatMap(List::stream).toList());
+        // A refund that is only due explains nothing: staff would pay it although the bank has
+        // already taken the money back.
+        var paidRefunds = refunds.of(named.values().stream().flatMap(List::stream).toList());
         Set<UUID> used = new HashSet<>();
         Set<UUID> explained = new HashSet<>();
         for (var debit : all) {
@@ -85,24 +81,6 @@ class RefundDebitFinder {
                 .collect(Collectors.toSet());
     }
 
-    /// A refund that is only due explains nothing: staff would pay it although the bank has already
-    /// taken the money back.
-    private Map<OrderId, List<PaidRefund>> paidRefundsOf(List<Order> orders) {
-        var settled =
-                refunds.of(orders.stream().map(Order::id).collect(Collectors.toSet())).stream()
-                        .filter(it -> it.state() == RefundState.SETTLED)
-                        .map(it -> new PaidRefund(it.id(), it.orderId(), it.amount(), it.since()));
-        return Stream.concat(settled, orders.stream().flatMap(RefundDebitFinder::repaymentsOf))
-                .collect(Collectors.groupingBy(PaidRefund::orderId));
-    }
-
-    private static Stream<PaidRefund> repaymentsOf(Order order) {
-        return Objects.requireNonNull(order.offlinePayment()).entries().stream()
-                .filter(it -> it.kind() == MoneyEntry.Kind.REPAID && it.withdrawnAt() == null)
-                .filter(it -> it.means() == MoneyEntry.Means.TRANSFER)
-                .map(it -> new PaidRefund(it.id(), order.id(), it.amount(), it.at()));
-    }
-
     /// An old refund explains nothing, because its own debit may have been deleted since.
     private boolean explains(PaidRefund refund, StatementLine debit) {
         var zone = settings.get().zone();
@@ -113,6 +91,4 @@ class RefundDebitFinder {
                 && Math.abs(ChronoUnit.DAYS.between(day, debit.bookedOn())) <= DAYS_APART_MAX
                 && age + DAYS_APART_MAX <= BankTransferRepository.DEDUPLICATION_DAYS;
     }
-
-    private record PaidRefund(UUID id, OrderId orderId, long amount, Instant at) {}
 }
