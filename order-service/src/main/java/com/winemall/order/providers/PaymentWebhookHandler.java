@@ -71,7 +71,7 @@ class PaymentWebhookHandler {
             return true;
         }
         payments.retryNow(order.id());
-        if (!order.awaitsPayment() || mayBePaidOffline) {
+        if (!order.status().awaitsPayment() || mayBePaidOffline) {
             refunds.pollNow(order.id());
             return checkAtProvider(order);
         }

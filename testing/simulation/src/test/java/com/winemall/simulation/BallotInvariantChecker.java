@@ -77,7 +77,7 @@ final class BallotInvariantChecker {
 
     void staffInvolvedIn(Order order, String how) {
         staffInvolved.putIfAbsent(order.id(), how);
-        if (order.awaitsPayment()) {
+        if (order.status().awaitsPayment()) {
             staffInvolvedUnpaid.add(order.id());
         }
     }
@@ -94,7 +94,7 @@ final class BallotInvariantChecker {
         require(
                 order.status() != OrderStatus.TIMEOUT || orders.hasLostItsHold(order.id()),
                 order.id() + " has expired before staff decided about its transfer");
-        if (order.awaitsPayment()
+        if (order.status().awaitsPayment()
                 && orders.now().isAfter(order.offlinePayment().keptUntil().plusSeconds(60))) {
             occurred.add("kept for a transfer");
         }

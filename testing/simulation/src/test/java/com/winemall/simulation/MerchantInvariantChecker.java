@@ -689,7 +689,7 @@ final class MerchantInvariantChecker {
         }
         long toPayBack =
                 order.offline().surplus() + shop.orders.refunded(notes.id, RefundState.DUE);
-        long price = order.awaitsPayment() ? order.total() : costInCash(notes);
+        long price = order.status().awaitsPayment() ? order.total() : costInCash(notes);
         require(
                 notes.cash() + order.offline().moneyMissing() - toPayBack == price
                         && (order.offline().moneyMissing() == 0 || toPayBack == 0),
@@ -701,7 +701,7 @@ final class MerchantInvariantChecker {
                 order.offline().moneyMissing(),
                 toPayBack);
         require(
-                !order.awaitsPayment() || notes.cash() < price,
+                !order.status().awaitsPayment() || notes.cash() < price,
                 CASH,
                 "%s has all its money, and is still unpaid.",
                 notes);

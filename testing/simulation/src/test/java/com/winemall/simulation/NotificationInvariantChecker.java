@@ -102,7 +102,7 @@ final class NotificationInvariantChecker {
         long owed;
         if (order.status().isPaid()) {
             owed = order.offline().moneyMissing();
-        } else if (order.awaitsPayment()) {
+        } else if (order.status().awaitsPayment()) {
             owed = order.total() - notes.cash();
             if (owed <= 0) {
                 // Its payment only waits for that of another order in its box.

@@ -95,7 +95,7 @@ final class OrderNotes {
         if (bought == null && order.status().isPaid()) {
             bought = new Goods(this, kept, takenOutByShop);
             paidFor = Place.of(order);
-        } else if (bought != null && order.awaitsPayment()) {
+        } else if (bought != null && order.status().awaitsPayment()) {
             // The payment was a mistake, so the cellar puts the bottles back.
             bought = null;
             paidFor = null;

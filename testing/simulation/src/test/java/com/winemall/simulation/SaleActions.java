@@ -37,7 +37,7 @@ final class SaleActions {
                             20,
                             order ->
                                     order.terms().origin() == OrderOrigin.BALLOT
-                                            && order.awaitsPayment(),
+                                            && order.status().awaitsPayment(),
                             SaleActions::payWin),
                     inSale("enter the release", 4, SaleKind.RELEASE, SaleActions::enter),
                     inSale("take a share", 4, SaleKind.ALLOCATION, SaleActions::takeShare),

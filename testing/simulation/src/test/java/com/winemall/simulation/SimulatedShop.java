@@ -438,7 +438,7 @@ final class SimulatedShop {
     /// Returns what the customer is asked to pay, or has paid and is not getting back.
     long cost(OrderNotes of) {
         var order = orders.get(of.id);
-        return order.awaitsPayment()
+        return order.status().awaitsPayment()
                 ? order.total()
                 : paid(of) - orders.refundsOf(of.id).stream().mapToLong(Refund::amount).sum();
     }
@@ -488,11 +488,11 @@ final class SimulatedShop {
     /// Returns whether the order's bottles have left the stock, and are still in the store.
     static boolean hasCommittedStock(Order order) {
         return order.status().isInShop()
-                || (order.corrections().isReopened() && order.awaitsPayment());
+                || (order.corrections().isReopened() && order.status().awaitsPayment());
     }
 
     static boolean hasHeldStock(Order order) {
-        return order.awaitsPayment() && !order.corrections().isReopened();
+        return order.status().awaitsPayment() && !order.corrections().isReopened();
     }
 
     /// Passes product-service's replies on to the order or the sale that sent the command.

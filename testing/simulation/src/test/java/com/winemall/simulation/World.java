@@ -367,7 +367,7 @@ final class World {
         if (order.status() == OrderStatus.NOTPAYED) {
             canBePaid(order);
         } else if (order.stateBefore().progress().status() == OrderStatus.NOTPAYED
-                && order.awaitsPayment()) {
+                && order.status().awaitsPayment()) {
             require(
                     (orders.paymentOf(id).isStatusCheckOnly() && visits.hasLeft(id))
                             || orders.now().isBefore(visits.deadlineOf(order)),

@@ -1,6 +1,7 @@
 package com.winemall.order.orders.adjustment;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.pricing.PriceRequest;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.billing.AdjustOrder.Outcome;
 import com.winemall.order.orders.core.order.Order;
@@ -165,7 +166,7 @@ class CancellationController {
     record Cancellation(
             @Nullable @Size(max = 500) String reason,
             @Nullable @Size(max = 500) String message,
-            @Nullable @Size(min = 1, max = Order.LINES_MAX)
+            @Nullable @Size(min = 1, max = PriceRequest.LINES_MAX)
                     List<@NotNull @Valid RequestedLine> lines)
             implements StrictBody {
 
@@ -176,7 +177,7 @@ class CancellationController {
         }
 
         Order.Cancellation of(Order order, Caller caller) {
-            return order.cancellationBy(caller.id(), reason, message);
+            return order.placement().cancellationBy(caller.id(), reason, message);
         }
     }
 }

@@ -2,6 +2,7 @@ package com.winemall.order.orders.adjustment;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.WithdrawalReason;
+import com.winemall.contracts.pricing.PriceRequest;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.billing.Quote;
 import com.winemall.order.orders.core.order.Order;
@@ -86,7 +87,7 @@ class QuoteController {
     ///   staff only
     /// @param withdrawalReason the return reason to assume
     record NewQuote(
-            @NotNull @Size(min = 1, max = Order.LINES_MAX)
+            @NotNull @Size(min = 1, max = PriceRequest.LINES_MAX)
                     List<@NotNull @Valid RequestedLine> lines,
             @Nullable Boolean separateFromWithdrawals,
             @Nullable WithdrawalReason withdrawalReason)

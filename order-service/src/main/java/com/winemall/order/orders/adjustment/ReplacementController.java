@@ -3,6 +3,7 @@ package com.winemall.order.orders.adjustment;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.pricing.PriceRequest;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.ReplacementRules.Outcome;
@@ -141,7 +142,7 @@ class ReplacementController {
     ///
     /// @param lines the items to replace
     record NewReplacement(
-            @NotNull @Size(min = 1, max = Order.LINES_MAX)
+            @NotNull @Size(min = 1, max = PriceRequest.LINES_MAX)
                     List<@NotNull @Valid RequestedLine> lines)
             implements StrictBody {}
 }

@@ -4,7 +4,6 @@ import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.pricing.PriceRequest;
-import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.web.NewFulfilment;
 import com.winemall.starter.web.ProblemException;
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// @param cases the mixed cases. Their bottles must also be in `lines`, and a case that these do
 ///   not fill is ignored
 record NewOrder(
-        @NotNull @Size(min = 1, max = Order.LINES_MAX) List<@NotNull @Valid Line> lines,
+        @NotNull @Size(min = 1, max = PriceRequest.LINES_MAX) List<@NotNull @Valid Line> lines,
         @Nullable @Size(min = 1, max = 64) String promoCode,
         @Nullable WhenOutOfStock whenOutOfStock,
         @Nullable @Valid NewFulfilment fulfilment,

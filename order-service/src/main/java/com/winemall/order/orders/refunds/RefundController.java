@@ -3,13 +3,13 @@ package com.winemall.order.orders.refunds;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.order.WithdrawalReason;
+import com.winemall.contracts.pricing.PriceRequest;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.adjustment.AdjustmentRepository;
 import com.winemall.order.orders.adjustment.RequestedLine;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.billing.AdjustOrder.Outcome;
 import com.winemall.order.orders.core.billing.Adjustment;
-import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.pricing.AmountFor;
 import com.winemall.order.orders.core.refunds.RefundState;
 import com.winemall.order.orders.storage.OrderRepository;
@@ -214,7 +214,7 @@ class RefundController {
     /// @param withdrawalReason the return reason for all items. By default, items in an open return
     ///   keep the customer's reason, and others count as the shop's fault
     record NewRefund(
-            @Nullable @Size(min = 1, max = Order.LINES_MAX)
+            @Nullable @Size(min = 1, max = PriceRequest.LINES_MAX)
                     List<@NotNull @Valid RequestedLine> lines,
             @Nullable @Min(1) Long amount,
             @NotBlank @Size(max = 500) String reason,

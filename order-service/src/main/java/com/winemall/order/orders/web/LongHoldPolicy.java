@@ -25,7 +25,7 @@ public class LongHoldPolicy {
     ///   `CUSTOMER_NOT_CONFIRMED` for staff
     public void requireConfirmedAddress(Order order, Caller caller) {
         // An undecided order, or one whose payment fails, may be unpaid by the time it is locked.
-        if (!order.status().awaitsSagaOutcome() && !order.awaitsPayment()) {
+        if (!order.status().awaitsSagaOutcome() && !order.status().awaitsPayment()) {
             return;
         }
         if (order.customerId().equals(caller.id())) {

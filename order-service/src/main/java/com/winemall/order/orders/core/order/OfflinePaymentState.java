@@ -19,7 +19,7 @@ public final class OfflinePaymentState {
     }
 
     public boolean isAwaited() {
-        return order.offlinePayment() != null && order.awaitsPayment();
+        return order.offlinePayment() != null && order.status().awaitsPayment();
     }
 
     public boolean paysAtPickup() {
@@ -30,7 +30,7 @@ public final class OfflinePaymentState {
     /// Returns whether product-service has yet to confirm the deadline of an offline payment.
     public boolean awaitsLongerHold() {
         return order.offlinePayment() != null
-                && order.awaitsPayment()
+                && order.status().awaitsPayment()
                 && order.offlinePayment()
                         .keptUntil()
                         .isAfter(Objects.requireNonNull(order.deadline().paymentDueAt()));
@@ -55,7 +55,7 @@ public final class OfflinePaymentState {
         var offline = order.offlinePayment();
         return offline == null
                         || order.status().awaitsSagaOutcome()
-                        || (order.awaitsPayment() && offline.used() == 0)
+                        || (order.status().awaitsPayment() && offline.used() == 0)
                 ? 0
                 : offline.received() - offline.used();
     }

@@ -5,7 +5,6 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.pricing.DeliveryRate;
-import com.winemall.contracts.pricing.PriceRequest;
 import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
@@ -25,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 /// Mutable and not thread-safe. Only the transaction that holds its row lock may change it, through
 /// `LockedOrder`.
 public final class Order {
-
-    /// The maximum number of lines in an order request.
-    public static final int LINES_MAX = PriceRequest.LINES_MAX;
 
     private final OrderRevision revision;
 
@@ -365,13 +361,9 @@ public final class Order {
                 && progress().cancellation() == null;
     }
 
-    public boolean awaitsPayment() {
-        return status() == OrderStatus.NOTPAYED || status() == OrderStatus.PAYING;
-    }
-
     /// Whether it awaits a payment, and the deadline has passed.
     public boolean isOverdue(Instant now) {
-        return awaitsPayment() && !now.isBefore(Objects.requireNonNull(deadline().paymentDueAt()));
+        return status().awaitsPayment() && !now.isBefore(Objects.requireNonNull(deadline().paymentDueAt()));
     }
 
     /// Whether it has left the shop, and all its bottles or all its money were refunded since.
@@ -390,18 +382,6 @@ public final class Order {
         return status() == OrderStatus.PREPARING
                 && handover().inCellarSince() != null
                 && cancellation.reason() == CancelReason.CUSTOMER_REQUEST;
-    }
-
-    /// Creates the cancellation that this caller requests: as the customer if the order is the
-    /// caller's own, and otherwise as staff.
-    ///
-    /// @param note the reason in the caller's words
-    /// @param message the message for the customer; ignored if the caller is the customer
-    public Cancellation cancellationBy(
-            CustomerId caller, @Nullable String note, @Nullable String message) {
-        return customerId().equals(caller)
-                ? new Cancellation(CancelReason.CUSTOMER_REQUEST, note)
-                : new Cancellation(CancelReason.OPERATOR, note, message);
     }
 
     public OfflinePaymentState offline() {

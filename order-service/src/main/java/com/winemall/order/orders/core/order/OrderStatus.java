@@ -24,6 +24,11 @@ public enum OrderStatus {
         return this == PENDING || this == BACKORDERED;
     }
 
+    /// Whether the payment is requested, and has not arrived.
+    public boolean awaitsPayment() {
+        return this == NOTPAYED || this == PAYING;
+    }
+
     /// Whether the order is decided, not being paid, and not sent or collected.
     public boolean isImmediatelyCancellable() {
         return this == NOTPAYED || this == PREPARING || this == READY;

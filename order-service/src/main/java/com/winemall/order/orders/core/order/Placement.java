@@ -1,9 +1,11 @@
 package com.winemall.order.orders.core.order;
 
+import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.order.orders.core.order.Order.Cancellation;
 import com.winemall.order.orders.core.pricing.LineItem;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -44,6 +46,18 @@ public record Placement(
     /// Returns the offer item whose allotment a line draws from, or null for general stock.
     public @Nullable SaleId itemOf(LineItem line) {
         return line.itemId() == null ? terms.saleId() : line.itemId();
+    }
+
+    /// Creates the cancellation that this caller requests: as the customer if the order is the
+    /// caller's own, and otherwise as staff.
+    ///
+    /// @param note the reason in the caller's words
+    /// @param message the message for the customer; ignored if the caller is the customer
+    public Cancellation cancellationBy(
+            CustomerId caller, @Nullable String note, @Nullable String message) {
+        return customerId.equals(caller)
+                ? new Cancellation(CancelReason.CUSTOMER_REQUEST, note)
+                : new Cancellation(CancelReason.OPERATOR, note, message);
     }
 
     /// Where an order comes from, and how it gets its stock.

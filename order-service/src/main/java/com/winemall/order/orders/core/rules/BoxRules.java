@@ -147,7 +147,7 @@ public record BoxRules(Order order, OrderBatch batch) {
     public Outcome changeAddress(Fulfilment requested, boolean byStaff) {
         var others =
                 batch.othersInBoxOf(order).stream()
-                        .filter(it -> it.status() == OrderStatus.PREPARING || it.awaitsPayment())
+                        .filter(it -> it.status() == OrderStatus.PREPARING || it.status().awaitsPayment())
                         .filter(it -> !requested.equals(it.fulfilment()))
                         .toList();
         if (others.stream().anyMatch(it -> rulesOf(it).isAddressFinal(byStaff))) {
@@ -241,7 +241,7 @@ public record BoxRules(Order order, OrderBatch batch) {
 
     private static boolean canStillShip(Order member) {
         return member.status() == OrderStatus.PREPARING
-                || member.awaitsPayment()
+                || member.status().awaitsPayment()
                 || member.status().awaitsSagaOutcome();
     }
 

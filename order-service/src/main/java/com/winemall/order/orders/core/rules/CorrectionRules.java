@@ -44,7 +44,7 @@ record CorrectionRules(Order order, OrderBatch batch) {
 
     /// An order that is being paid is corrected after the saga replies.
     private boolean isUnderpaid() {
-        if (order.awaitsPayment() || order.offline().moneyMissing() == 0) {
+        if (order.status().awaitsPayment() || order.offline().moneyMissing() == 0) {
             return false;
         }
         var payment = batch.payments.find(order);

@@ -111,7 +111,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
         if (request == null) {
             throw new IllegalStateException("no request for more time: " + reply);
         }
-        if (!request.awaits(reply.commandId()) || !order.awaitsPayment()) {
+        if (!request.awaits(reply.commandId()) || !order.status().awaitsPayment()) {
             return false;
         }
         switch (reply) {

@@ -15,7 +15,7 @@ record PaymentRequest(PaymentMethod method, long amount, @Nullable Instant deadl
     /// Returns null if the order cannot owe money, or its deadline is not confirmed yet.
     static @Nullable PaymentRequest of(Order order) {
         var offline = order.offlinePayment();
-        if (!order.awaitsPayment()) {
+        if (!order.status().awaitsPayment()) {
             return offline != null && order.status().isPaid()
                     ? new PaymentRequest(offline.method(), order.offline().moneyMissing(), null)
                     : null;

@@ -34,7 +34,7 @@ public record RepairRules(Order order, OrderBatch batch) {
     public KeepOption keepOption(@Nullable Intent intent) {
         var payment = batch.payments.find(order);
         var mode = batch.settings.mode();
-        if (order.awaitsPayment()) {
+        if (order.status().awaitsPayment()) {
             return intent != null
                             && (payment == null
                                     || !payment.isOffline()
@@ -95,7 +95,7 @@ public record RepairRules(Order order, OrderBatch batch) {
     /// keeping that order would otherwise refund the delivery again.
     private boolean recordRefunds(List<OrderLine> units, long amount, boolean restocked) {
         long delivery = 0;
-        if (batch.othersInBoxOf(order).stream().anyMatch(Order::awaitsPayment)
+        if (batch.othersInBoxOf(order).stream().anyMatch(it -> it.status().awaitsPayment())
                 && LineSplit.of(order.lines(), units).isPresent()) {
             var change =
                     BillChange.without(

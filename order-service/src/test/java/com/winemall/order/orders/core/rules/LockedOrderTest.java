@@ -264,9 +264,9 @@ class LockedOrderTest {
     void only_its_customer_cancels_an_order_as_a_customer() {
         var order = anOrder().order;
 
-        assertThat(order.cancellationBy(CUSTOMER, null, null).reason())
+        assertThat(order.placement().cancellationBy(CUSTOMER, null, null).reason())
                 .isEqualTo(CancelReason.CUSTOMER_REQUEST);
-        assertThat(order.cancellationBy(new CustomerId(ID.value()), null, null).reason())
+        assertThat(order.placement().cancellationBy(new CustomerId(ID.value()), null, null).reason())
                 .isEqualTo(CancelReason.OPERATOR);
     }
 
@@ -430,7 +430,7 @@ class LockedOrderTest {
 
     @Test
     void customers_cannot_write_words_into_their_own_email() {
-        assertThat(anOrder().order.cancellationBy(CUSTOMER, "why", "a link").message()).isNull();
+        assertThat(anOrder().order.placement().cancellationBy(CUSTOMER, "why", "a link").message()).isNull();
     }
 
     @Test
