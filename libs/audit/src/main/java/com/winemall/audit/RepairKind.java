@@ -1,6 +1,5 @@
 package com.winemall.audit;
 
-
 /// The repairs that an [AuditRule] can name. Each is carried out by a `Repair` bean.
 public enum RepairKind {
     /// Keeps or ends an order in all services.

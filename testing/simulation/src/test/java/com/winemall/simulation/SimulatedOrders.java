@@ -507,7 +507,8 @@ final class SimulatedOrders implements SimulatedService {
     /// Whether no polling job has anything left to do.
     boolean isSettled() {
         return orders.values().stream()
-                        .allMatch(it -> it.progress().dueAt() == null && !it.status().awaitsPayment())
+                        .allMatch(
+                                it -> it.progress().dueAt() == null && !it.status().awaitsPayment())
                 && payments.values().stream().allMatch(it -> it.dueAt() == null)
                 && adjustments.values().stream().allMatch(it -> it.dueAt() == null)
                 && refunds.values().stream().allMatch(it -> it.state().isPaid());

@@ -363,7 +363,8 @@ public final class Order {
 
     /// Whether it awaits a payment, and the deadline has passed.
     public boolean isOverdue(Instant now) {
-        return status().awaitsPayment() && !now.isBefore(Objects.requireNonNull(deadline().paymentDueAt()));
+        return status().awaitsPayment()
+                && !now.isBefore(Objects.requireNonNull(deadline().paymentDueAt()));
     }
 
     /// Whether it has left the shop, and all its bottles or all its money were refunded since.

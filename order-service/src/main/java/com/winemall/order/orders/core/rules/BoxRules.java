@@ -147,7 +147,8 @@ public record BoxRules(Order order, OrderBatch batch) {
     public Outcome changeAddress(Fulfilment requested, boolean byStaff) {
         var others =
                 batch.othersInBoxOf(order).stream()
-                        .filter(it -> it.status() == OrderStatus.PREPARING || it.status().awaitsPayment())
+                        .filter(it ->
+                                it.status() == OrderStatus.PREPARING || it.status().awaitsPayment())
                         .filter(it -> !requested.equals(it.fulfilment()))
                         .toList();
         if (others.stream().anyMatch(it -> rulesOf(it).isAddressFinal(byStaff))) {

@@ -266,7 +266,10 @@ class LockedOrderTest {
 
         assertThat(order.placement().cancellationBy(CUSTOMER, null, null).reason())
                 .isEqualTo(CancelReason.CUSTOMER_REQUEST);
-        assertThat(order.placement().cancellationBy(new CustomerId(ID.value()), null, null).reason())
+        assertThat(
+                        order.placement()
+                                .cancellationBy(new CustomerId(ID.value()), null, null)
+                                .reason())
                 .isEqualTo(CancelReason.OPERATOR);
     }
 
@@ -430,7 +433,8 @@ class LockedOrderTest {
 
     @Test
     void customers_cannot_write_words_into_their_own_email() {
-        assertThat(anOrder().order.placement().cancellationBy(CUSTOMER, "why", "a link").message()).isNull();
+        assertThat(anOrder().order.placement().cancellationBy(CUSTOMER, "why", "a link").message())
+                .isNull();
     }
 
     @Test
