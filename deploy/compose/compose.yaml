@@ -7,7 +7,7 @@ x-logging: &logging
   options: {max-size: 10m, max-file: "5"}
 
 x-container: &container
-  # get-images builds or pulls the shop's images.
+  # Only get-images pulls the shop's images, because those under localhost/ are in no registry.
   pull_policy: never
   logging: *logging
   restart: unless-stopped

@@ -36,7 +36,7 @@ services:
 
   shop:
     image: ${WINEMALL_REPOSITORY:-localhost/winemall}/all-in-one:${WINEMALL_TAG:-2.1.0-SNAPSHOT}
-    # get-images builds or pulls it.
+    # Only get-images pulls it.
     pull_policy: never
     restart: unless-stopped
     logging: *logging

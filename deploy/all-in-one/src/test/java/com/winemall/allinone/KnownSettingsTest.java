@@ -97,6 +97,7 @@ class KnownSettingsTest {
                 "deploy/compose/README.md",
                 "deploy/compose/compose.yaml",
                 "deploy/compose/get-images",
+                "deploy/compose/make-bundle",
                 "deploy/compose/make-env",
                 "deploy/compose/pgbackrest/backup",
                 "deploy/compose/pgbackrest/pgbackrest",

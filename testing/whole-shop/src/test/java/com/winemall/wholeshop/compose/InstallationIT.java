@@ -43,7 +43,7 @@ class InstallationIT {
     private static final String MAILPIT = "axllent/mailpit:v1.30.1";
 
     @TempDir private Path directory;
-    private ServerClone server;
+    private ShopServer server;
 
     @BeforeAll
     static void require_an_engine() {
@@ -54,7 +54,7 @@ class InstallationIT {
     void prepare_a_server(TestInfo test) throws IOException {
         var reports = Files.createDirectories(Path.of("target/failsafe-reports"));
         var log = reports.resolve(test.getTestMethod().orElseThrow().getName() + ".log");
-        server = new ServerClone(directory, log);
+        server = new ShopServer(directory, log);
     }
 
     @AfterEach
@@ -66,19 +66,20 @@ class InstallationIT {
     void the_guide_installs_the_previous_release_updates_it_and_restores_the_time_before()
             throws Exception {
         assumeTrue(
-                Files.exists(ServerClone.PREVIOUS_RELEASE.resolve("built")),
+                Files.exists(ShopServer.PREVIOUS_RELEASE.resolve("built")),
                 "the previous release is missing; .ci/full containers builds it");
-        var previous = versionOf(ServerClone.PREVIOUS_RELEASE);
+        var previous = versionOf(ShopServer.PREVIOUS_RELEASE);
         var present = versionOf(project());
         var guide = Guide.read();
 
-        server.publishPrevious(previous);
+        server.uploadPrevious(previous);
         var merchant = install(guide, previous);
         merchant.setUpShop();
         var wine = merchant.addWine(BOTTLES);
         var earlier = merchant.buy(wine);
         merchant.awaitStock(wine, BOTTLES - 1);
-        server.publishPresent();
+        server.uploadPresent();
+        server.run("mv ../winemall-compose-" + present + ".tar.gz .");
         var undo = find("(\\./restore '.+')", server.run(guide.update(present))).getFirst();
 
         assertShopRuns(present);
@@ -105,17 +106,14 @@ class InstallationIT {
     }
 
     @Test
-    void a_small_shop_starts_from_the_cloned_code_and_changes_to_separate_services()
+    void a_small_shop_starts_from_an_image_in_a_file_and_changes_to_separate_services()
             throws Exception {
-        server.publishPresent();
-        server.cloneRepository();
-        server.useFreePorts();
-        var editor = "cat >>.env <<END\n" + Guide.read().emailSettings() + "END\n";
+        var guide = Guide.read();
+        var version = versionOf(project());
+        buildElsewhereAndLoad(guide, version);
 
-        server.runInRoot(withDomain(Readme.read().smallShop()).replace("nano .env", editor));
+        var merchant = install(guide, version);
 
-        assertShopRuns(versionOf(project()));
-        var merchant = handOver();
         merchant.setUpShop();
         var wine = merchant.addWine(BOTTLES);
         RunbookCommands.runAll(server, merchant, idOf(merchant.buy(wine)));
@@ -247,30 +245,44 @@ class InstallationIT {
     /// This needs the ports of the local mall, because the demo calls them.
     @Test
     void the_readme_starts_a_trial_in_which_the_demo_succeeds() throws IOException {
-        server.publishPresent();
-        server.cloneRepository();
+        server.uploadPresent();
+        server.runInHome("tar -xpf winemall-compose-*.tar.gz");
         var readme = Readme.read();
 
-        server.runInRoot(ofProject(readme.trial()));
+        server.runInHome(ofProject(readme.trial()));
         var demo = server.run(ofProject(readme.demo()));
 
         assertThat(demo).contains("All checks passed.");
     }
 
     private Merchant install(Guide guide) throws IOException, GeneralSecurityException {
-        server.publishPresent();
+        server.uploadPresent();
         return install(guide, versionOf(project()));
     }
 
     private Merchant install(Guide guide, String version)
             throws IOException, GeneralSecurityException {
-        server.cloneRepository();
         server.useFreePorts();
-        server.runInRoot(withDomain(guide.secrets()));
+        server.runInHome(withDomain(withVersion(guide.secrets(), version)));
         server.addToEnv(guide.emailSettings());
         server.run(guide.images() + guide.start());
         assertShopRuns(version);
         return handOver();
+    }
+
+    /// One engine stands for both machines, so the image is deleted before it is loaded.
+    private void buildElsewhereAndLoad(Guide guide, String version) {
+        var repository = "\"${WINEMALL_REPOSITORY:-localhost/winemall}\"";
+        var build = withVersion(guide.build(), version).replace("localhost/winemall", repository);
+        server.runInHome(
+                """
+                (cd "$PROJECT"
+                %1$s)
+                mv "$PROJECT"/target/{winemall-image.tar,winemall-compose-%2$s.tar.gz} .
+                docker image rm %3$s/all-in-one:%2$s
+                %4$s
+                """
+                        .formatted(build, version, repository, guide.load()));
     }
 
     private Merchant handOver() throws GeneralSecurityException {
@@ -344,9 +356,14 @@ class InstallationIT {
         return commands.replace("shop.example", DOMAIN);
     }
 
-    /// The clone has no jars, so the two scripts that need them are those of this project.
+    private static String withVersion(String commands, String version) {
+        return commands.replaceAll("\\d+\\.\\d+\\.\\d+", version);
+    }
+
+    /// The bundle stands for a clone's `deploy/compose`. The other scripts are this project's.
     private static String ofProject(String commands) {
-        return commands.replaceAll("deploy/images/build", "\"\\$PROJECT\"/deploy/images/build")
+        return commands.replace("deploy/compose", "winemall-compose")
+                .replace("deploy/images/build", "\"$PROJECT\"/deploy/images/build")
                 .replace("../../mall", "\"$PROJECT\"/mall");
     }
 
@@ -359,12 +376,14 @@ class InstallationIT {
     }
 
     /// The blocks of the guides to installation, backups and upgrades, except those that need a
-    /// payment provider's account, a cluster or a second machine.
+    /// cluster.
     private record Guide(
             String secrets,
             String email,
             String images,
             String start,
+            String build,
+            String load,
             String bucket,
             String backup,
             String restoreLatest,
@@ -376,14 +395,12 @@ class InstallationIT {
                     Stream.of(blocks(GUIDE, "sh"), blocks(BACKUPS, "sh"), blocks(UPGRADES, "sh"))
                             .flatMap(List::stream)
                             .filter(it -> !it.contains("kubectl "))
-                            .filter(it ->
-                                    !it.startsWith("WINEMALL_PAYMENTS_") && !it.contains("ssh "))
                             .toList();
-            assertThat(blocks).as("the blocks that this test runs").hasSize(9);
+            assertThat(blocks).as("the blocks that this test runs").hasSize(11);
             var it = blocks.iterator();
             return new Guide(
                     it.next(), it.next(), it.next(), it.next(), it.next(), it.next(), it.next(),
-                    it.next(), it.next());
+                    it.next(), it.next(), it.next(), it.next());
         }
 
         /// The email server does not exist, so the shop's emails wait.
@@ -398,16 +415,16 @@ class InstallationIT {
         }
 
         String update(String version) {
-            return updates.replaceFirst("\\d+\\.\\d+\\.\\d+", version);
+            return withVersion(updates, version);
         }
     }
 
-    private record Readme(String trial, String smallShop, String demo) {
+    private record Readme(String trial, String demo) {
 
         static Readme read() throws IOException {
             var blocks = blocks(README, "sh");
-            assertThat(blocks).as("the blocks that this test runs").hasSize(3);
-            return new Readme(blocks.get(0), blocks.get(1), blocks.get(2));
+            assertThat(blocks).as("the blocks that this test runs").hasSize(2);
+            return new Readme(blocks.get(0), blocks.get(1));
         }
     }
 }

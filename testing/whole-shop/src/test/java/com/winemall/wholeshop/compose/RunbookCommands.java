@@ -66,13 +66,13 @@ final class RunbookCommands {
             curl() { command curl --write-out '%{stderr}\\nHTTP %{http_code}\\n' "$@"; }
             """;
 
-    private final ServerClone server;
+    private final ShopServer server;
     private final Merchant merchant;
     private final String orderId;
     private final String setup;
     private String token = "";
 
-    private RunbookCommands(ServerClone server, Merchant merchant, String orderId)
+    private RunbookCommands(ShopServer server, Merchant merchant, String orderId)
             throws IOException {
         this.server = server;
         this.merchant = merchant;
@@ -88,7 +88,7 @@ final class RunbookCommands {
     /// order-service. The merchant ends up logged in, with a new password and second factor.
     ///
     /// @param orderId a paid order that is in the present container's log
-    static void runAll(ServerClone server, Merchant merchant, String orderId) {
+    static void runAll(ShopServer server, Merchant merchant, String orderId) {
         try {
             new RunbookCommands(server, merchant, orderId).runInOrder(commands());
         } catch (IOException | GeneralSecurityException e) {

@@ -34,7 +34,7 @@ final class VersionGuards {
                                                     + it.migration()
                                                     + ")")
                                     .collect(Collectors.joining(", ")),
-                    "Start the newer version again, or restore a time before %s. deploy/compose/update notes the time of each update in .env"
+                    "Start the newer version again, or restore a time before %s. With Compose, ./update notes the time of each update in .env"
                             .formatted(
                                     unknown.getFirst().addedAt().truncatedTo(ChronoUnit.SECONDS)));
         }

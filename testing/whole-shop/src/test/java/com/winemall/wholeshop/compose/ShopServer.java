@@ -11,9 +11,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
 
-/// An operator's Git clone with the compose files, and a shell in it. It has a directory and a
-/// project name of its own, so no command reaches a developer's `.env`, volumes or backups.
-final class ServerClone implements AutoCloseable {
+/// An operator's server, which has the Compose bundle but no source, and a shell on it. It has a
+/// directory and a project name of its own, so no command reaches a developer's `.env`, volumes or
+/// backups.
+final class ShopServer implements AutoCloseable {
 
     /// `testing/release/build-previous` puts it there.
     static final Path PREVIOUS_RELEASE = project().resolve("target/previous-release");
@@ -24,47 +25,37 @@ final class ServerClone implements AutoCloseable {
             cd "$1"
             """;
 
-    private final Path origin;
-    private final Path clone;
+    private final Path home;
     private final Path log;
     private final Map<String, String> environment = new HashMap<>();
     private int gatewayPort = 8080;
     private int httpsPort = 443;
 
     /// @param log the destination of the container logs, written at the end
-    ServerClone(Path directory, Path log) {
-        this.origin = directory.resolve("origin");
-        this.clone = directory.resolve("clone");
+    ShopServer(Path home, Path log) {
+        this.home = home;
         this.log = log;
         environment.put("COMPOSE_PROJECT_NAME", "winemall-documents");
         environment.put("PROJECT", project().toString());
         environment.put("PREVIOUS_RELEASE", PREVIOUS_RELEASE.toString());
         // A second Maven would replace the jars with which this test runs.
         environment.put("WINEMALL_JARS", "built");
-        bash(directory, "git init --quiet --initial-branch=main origin");
         removeContainersAndVolumes();
     }
 
-    /// Adds the files of the previous release to the repository that is cloned.
-    void publishPrevious(String version) {
-        bash(origin, "tar -c -C \"$PREVIOUS_RELEASE\" deploy/compose deploy/images | tar -x");
-        commit();
-        bash(origin, "git tag --no-sign v" + version);
-    }
-
-    /// Adds the present files. These are only the ones that Git tracks, which `.env` is not.
-    void publishPresent() {
-        bash(
-                origin,
+    /// Puts a bundle with the files of the previous release into the home directory.
+    void uploadPrevious(String version) {
+        runInHome(
                 """
-                rm -rf deploy
-                git -C "$PROJECT" ls-files deploy/compose deploy/images | tar -c -C "$PROJECT" -T - | tar -x
-                """);
-        commit();
+                tar -czf winemall-compose-%s.tar.gz -C "$PREVIOUS_RELEASE/deploy" \\
+                  --transform=s/^compose/winemall-compose/ compose
+                """
+                        .formatted(version));
     }
 
-    void cloneRepository() {
-        bash(clone.getParent(), "git clone --quiet origin clone");
+    /// Puts the present bundle into the home directory.
+    void uploadPresent() {
+        runInHome("cp \"$(\"$PROJECT\"/deploy/compose/make-bundle)\" .");
     }
 
     /// Ports 80 and 443 would be open to the network, and may be taken.
@@ -76,12 +67,12 @@ final class ServerClone implements AutoCloseable {
         environment.put("WINEMALL_HTTPS_AT", "127.0.0.1:" + httpsPort);
     }
 
-    /// Runs commands in the root of the clone, and fails the test at the first one that fails.
-    String runInRoot(String commands) {
-        return bash(clone, commands);
+    /// Runs commands in the home directory, and fails the test at the first one that fails.
+    String runInHome(String commands) {
+        return bash(home, commands);
     }
 
-    /// Like [#runInRoot], in `deploy/compose`.
+    /// Like [#runInHome], in the shop's directory.
     String run(String commands) {
         return bash(envFile().getParent(), commands);
     }
@@ -106,8 +97,8 @@ final class ServerClone implements AutoCloseable {
                         .formatted(host, image, arguments));
     }
 
-    /// Leaves only the clone and `.env`. The backups belong to PostgreSQL's user, so only a
-    /// container can delete them.
+    /// Leaves only the bundle's files and `.env`. The backups belong to PostgreSQL's user, so only
+    /// a container can delete them.
     void removeData() {
         run(
                 """
@@ -137,7 +128,7 @@ final class ServerClone implements AutoCloseable {
     public void close() throws IOException {
         try {
             var logs = "docker compose --project-name \"$COMPOSE_PROJECT_NAME\" logs --no-color";
-            Files.writeString(log, bash(origin, logs));
+            Files.writeString(log, runInHome(logs));
             if (Files.exists(envFile())) {
                 removeData();
             }
@@ -147,25 +138,15 @@ final class ServerClone implements AutoCloseable {
     }
 
     private void removeContainersAndVolumes() {
-        bash(
-                origin,
+        runInHome(
                 """
                 docker ps --all --quiet --filter="label=$COMPOSE_PROJECT_NAME" | xargs --no-run-if-empty docker rm --force --volumes
                 docker compose --project-name "$COMPOSE_PROJECT_NAME" down --volumes
                 """);
     }
 
-    private void commit() {
-        bash(
-                origin,
-                """
-                git add --all
-                git -c user.name=Test -c user.email=test@example.com commit --quiet --no-gpg-sign --message=Release
-                """);
-    }
-
     private Path envFile() {
-        return clone.resolve("deploy/compose/.env");
+        return home.resolve("winemall-compose/.env");
     }
 
     /// The documents' `up --wait` has no time limit of its own.
