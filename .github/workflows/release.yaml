@@ -168,3 +168,44 @@ jobs:
           subject-name: ${{ steps.chart.outputs.name }}
           subject-digest: ${{ steps.chart.outputs.digest }}
           create-storage-record: false
+
+  # Publishes the release with its downloads, once everything that they name exists. To check a download:
+  # sha256sum --check --ignore-missing SHA256SUMS, or gh attestation verify <file> --owner <owner>
+  downloads:
+    needs: chart
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: write
+      id-token: write
+      attestations: write
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/toolchain
+      - run: mvn --batch-mode --no-transfer-progress -Parchive -Dmaven.test.skip=true package
+      - run: |
+          # The bundle of a fork installs the images of that fork.
+          bundle=$(WINEMALL_REPOSITORY=ghcr.io/${GITHUB_REPOSITORY_OWNER,,} deploy/compose/make-bundle)
+          mkdir target/downloads
+          cp "$bundle" "deploy/archive/target/winemall-${GITHUB_REF_NAME#v}.tar.gz" target/downloads
+          cd target/downloads
+          sha256sum -- *.tar.gz >SHA256SUMS
+        shell: bash
+      - uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
+        with:
+          subject-path: target/downloads/*.tar.gz
+      - run: |
+          version=${GITHUB_REF_NAME#v}
+          source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME
+          gh release create "$GITHUB_REF_NAME" target/downloads/* --verify-tag --title "WineMall $version" --notes-file - <<END
+          - \`winemall-$version.tar.gz\` runs the [local mall]($source/docs/getting-started/local-mall.md), to try the shop with only a JDK 25.
+          - \`winemall-compose-$version.tar.gz\` [installs a shop on a server]($source/docs/operations/installation.md).
+
+          Read the [changelog]($source/CHANGELOG.md) before you upgrade.
+          END
+        shell: bash
+        env:
+          GH_REPO: ${{ github.repository }}
+          GH_TOKEN: ${{ github.token }}
