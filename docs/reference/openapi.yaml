@@ -5404,7 +5404,7 @@ paths:
       description: |-
         Returns the caller's orders, newest first.
 
-        Staff and API keys can set `scope=all` to search all customers' orders. These results include `customerId`, and are sorted oldest first unless `newestFirst=true`. `q` matches order numbers (the last eight characters of the ID) and tracking numbers regardless of separators, even within longer text.
+        Staff can set `scope=all` to search all customers' orders, and API keys must. These results include `customerId`, and are sorted oldest first unless `newestFirst=true`. `q` matches order numbers (the last eight characters of the ID) and tracking numbers regardless of separators, even within longer text.
 
         To export all matching orders, combine `scope=all` with `Accept: text/csv`, or with the `.xlsx` media type for a workbook of orders and line items. Exports reject `newestFirst` and unknown parameters. An export by `CELLAR`, or by `SUPPORT` with `status=PREPARING`, sets `sentToCellarAt` on its paid deliveries.
 
@@ -5523,8 +5523,8 @@ paths:
         schema:
           type: boolean
           default: false
-      - description: "For staff: all customers' orders. `q`, `refunded`, `postponed`,\
-          \ `from`, `until`, `newestFirst` and files need it."
+      - description: "For staff: all customers' orders. API keys, `q`, `refunded`,\
+          \ `postponed`, `from`, `until`, `newestFirst` and files need it."
         in: query
         name: scope
         schema:
@@ -19827,6 +19827,9 @@ components:
           type: integer
           format: int32
           description: The number of units since cancelled or refunded.
+        sku:
+          type: string
+          description: "The wine's current SKU, as in `lines`."
         unitPrice:
           type: integer
           format: int64
@@ -24614,6 +24617,10 @@ components:
           type: integer
           format: int32
           description: The number of units (bottles or cases).
+        sku:
+          type: string
+          description: "The wine's current SKU, if it has one. Only an API key gets\
+            \ it, when it lists, retrieves or packs orders."
         unitPrice:
           type: integer
           format: int64

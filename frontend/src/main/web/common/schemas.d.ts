@@ -1508,6 +1508,7 @@ export interface components {
             productId: string;
             quantity: number;
             refunded: number;
+            sku?: string;
             unitPrice: number;
         };
         Box: {
@@ -2608,6 +2609,7 @@ export interface components {
             packSize?: number;
             productId: string;
             quantity: number;
+            sku?: string;
             unitPrice: number;
         };
         LinkSignUp: {

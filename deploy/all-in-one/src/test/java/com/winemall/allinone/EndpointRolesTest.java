@@ -55,6 +55,8 @@ class EndpointRolesTest {
     /// The only calls of customers that a key may make. In each of them it acts as staff.
     private static final List<String> SHARED_WITH_KEYS =
             List.of(
+                    // Its controller rejects a key, and tells it to add `scope=all`.
+                    "GET /api/orders",
                     "GET /api/orders/{id}",
                     "PUT /api/orders/{id}/address",
                     "GET /api/orders/{id}/box",

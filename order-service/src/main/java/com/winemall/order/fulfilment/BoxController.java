@@ -12,6 +12,7 @@ import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.FulfilmentResponseMapper;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.order.orders.web.OrderViewAssembler;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
@@ -40,10 +41,13 @@ class BoxController {
 
     private final OrderChangeService orderChanges;
     private final OrderRepository orders;
+    private final OrderViewAssembler views;
 
-    BoxController(OrderChangeService orderChanges, OrderRepository orders) {
+    BoxController(
+            OrderChangeService orderChanges, OrderRepository orders, OrderViewAssembler views) {
         this.orderChanges = orderChanges;
         this.orders = orders;
+        this.views = views;
     }
 
     /// @param id the unpaid order's ID
@@ -117,15 +121,15 @@ class BoxController {
                 all.stream()
                         .filter(it -> !it.id().equals(order.id()) && !it.status().isEnded())
                         .toList();
+        var shown =
+                order.customerId().equals(caller.id())
+                        ? others.stream().map(it -> OrderView.of(it, caller)).toList()
+                        : views.forStaff(caller, others);
+        var together =
+                others.stream().filter(order.dispatch()::travelsWith).map(Order::id).toList();
         return new Box(
-                others.stream()
-                        .filter(order.dispatch()::travelsWith)
-                        .map(it -> OrderView.of(it, caller))
-                        .toList(),
-                others.stream()
-                        .filter(it -> !order.dispatch().travelsWith(it))
-                        .map(it -> OrderView.of(it, caller))
-                        .toList(),
+                shown.stream().filter(it -> together.contains(it.id())).toList(),
+                shown.stream().filter(it -> !together.contains(it.id())).toList(),
                 all.size() >= BoxRules.ORDERS_MAX);
     }
 

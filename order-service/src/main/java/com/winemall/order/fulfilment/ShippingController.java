@@ -12,6 +12,8 @@ import com.winemall.order.orders.queries.OrderListRepository;
 import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.order.orders.web.OrderViewAssembler;
+import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.input.StrictBody;
@@ -50,18 +52,21 @@ class ShippingController {
     private final Carriers carriers;
     private final OrderListRepository list;
     private final Clock clock;
+    private final OrderViewAssembler views;
 
     ShippingController(
             OrderChangeService orderChanges,
             Supplier<OrderSettings> settings,
             Carriers carriers,
             OrderListRepository list,
-            Clock clock) {
+            Clock clock,
+            OrderViewAssembler views) {
         this.orderChanges = orderChanges;
         this.settings = settings;
         this.carriers = carriers;
         this.list = list;
         this.clock = clock;
+        this.views = views;
     }
 
     /// @param id the order ID
@@ -76,7 +81,7 @@ class ShippingController {
     @NoStaffDecision
     @ProblemCodes("404 ORDER_NOT_FOUND")
     @PostMapping("/api/orders/{id}/packing-slip")
-    OrderView sendToCellar(@PathVariable UUID id) {
+    OrderView sendToCellar(Caller caller, @PathVariable UUID id) {
         return orderChanges
                 .change(
                         new OrderId(id),
@@ -85,7 +90,7 @@ class ShippingController {
                             it.box().sendToCellar();
                             return it.order();
                         })
-                .map(OrderView::forStaff)
+                .map(it -> views.forStaff(caller, List.of(it)).getFirst())
                 .orElseThrow(() -> OrderProblem.notFound(id));
     }
 
@@ -109,8 +114,9 @@ class ShippingController {
         "409 WRONG_STATUS"
     })
     @PostMapping("/api/orders/{id}/packing")
-    OrderView pack(@PathVariable UUID id) {
-        return changeAsStaff(id, it -> it.box().pack());
+    OrderView pack(Caller caller, @PathVariable UUID id) {
+        var order = orderOrThrow(id, orderChanges.change(new OrderId(id), it -> it.box().pack()));
+        return views.forStaff(caller, List.of(order)).getFirst();
     }
 
     /// @param id the order ID

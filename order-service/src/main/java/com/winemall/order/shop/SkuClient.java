@@ -9,6 +9,6 @@ public interface SkuClient {
 
     /// Returns the current SKUs. Wines without one, and deleted wines, are left out.
     ///
-    /// @param authorization the header of the operator's own request
+    /// @param authorization the header of the caller's own request
     Map<ProductId, String> of(Collection<ProductId> wines, String authorization);
 }

@@ -6,16 +6,26 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.Client;
+import com.winemall.order.InMemorySkuClient;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TestResponse;
 import com.winemall.spreadsheets.export.XlsxWriter;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import tools.jackson.databind.JsonNode;
 
 @OrderServiceTest
 class CellarIT {
@@ -91,6 +101,76 @@ class CellarIT {
         shop.customer.post(order, "cancellation", "{}").expect(202);
     }
 
+    @Test
+    void only_an_api_key_gets_the_skus_of_the_wines_that_have_one() {
+        var order = paidDelivery();
+
+        var lines =
+                List.of(
+                        warehouse.get(order).at("lines"),
+                        warehouse.get(search(order)).at("content").get(0).get("lines"),
+                        awaitInFeed(order, it -> it.has("sentToCellarAt")).get("lines"),
+                        warehouse.post(order, "packing-slip").at("lines"),
+                        warehouse.post(order, "packing").at("lines"));
+
+        assertThat(lines)
+                .allSatisfy(it ->
+                        assertThat(it.valueStream().map(line -> line.path("sku").asString("none")))
+                                .containsExactly("007-ALM", "none"));
+        assertThat(shop.get(order).at("lines").findValues("sku")).isEmpty();
+        assertThat(cellar.get(order).at("lines").findValues("sku")).isEmpty();
+    }
+
+    @Test
+    void a_key_that_cannot_get_the_skus_must_retry_and_takes_no_order(
+            @Autowired InMemorySkuClient skus) {
+        var order = paidDelivery();
+
+        skus.whileDown(() -> {
+            warehouse.get(order).assertProblem(503, "SERVICE_UNAVAILABLE");
+            cellar.get(order).expect(200);
+            cellar.get(search(order)).expect(200);
+        });
+
+        shop.customer.post(order, "cancellation", "{}").expect(202);
+    }
+
+    @Test
+    void a_key_that_lists_orders_without_a_scope_is_told_to_add_it() {
+        var response = warehouse.get("/api/orders?status=PREPARING");
+
+        response.assertProblem(403, "FORBIDDEN");
+        assertThat(response.text("detail")).contains("scope=all");
+    }
+
+    @Test
+    void a_postponed_order_returns_to_the_feed_on_its_day_and_a_later_one_waits(
+            @Autowired PostponementJob job) {
+        var order = paidDelivery();
+        var later = paidDelivery();
+        var until = postpone(order, 2);
+        postpone(later, 3);
+        awaitInFeed(order, it -> it.has("hold"));
+
+        TestClock.RUNNING.advanceTo(until.minusSeconds(60));
+        job.handleDue(100);
+        cellar.post(order, "packing").assertProblem(409, "ORDER_ON_HOLD");
+
+        TestClock.RUNNING.advanceTo(until);
+
+        assertThat(awaitInFeed(order, it -> !it.has("hold")).has("postponedUntil")).isFalse();
+        cellar.post(order, "packing").expect(200);
+        assertThat(cellar.get(later).text("hold")).isEqualTo("POSTPONED");
+    }
+
+    /// Returns the time at which the hold ends.
+    private Instant postpone(OrderId order, int days) {
+        var day = LocalDate.ofInstant(TestClock.now(), ZoneOffset.UTC).plusDays(days);
+        var body = "{\"shipNotBefore\":\"%s\"}".formatted(day);
+        var postponed = cellar.put("/api/orders/" + order + "/postponement", body).expect(200);
+        return postponed.time("postponedUntil");
+    }
+
     private void send(OrderId order, Route route) {
         switch (route) {
             case PACKING_LIST ->
@@ -102,22 +182,27 @@ class CellarIT {
             case SLIP -> cellar.post(order, "packing-slip").expect(200);
             case API_ORDER -> warehouse.get(order).expect(200);
             case API_LIST -> warehouse.get(search(order)).expect(200);
-            case API_FEED -> await().until(() -> isInFeed(order));
+            case API_FEED -> awaitInFeed(order, it -> it.has("sentToCellarAt"));
         }
     }
 
-    private boolean isInFeed(OrderId order) {
+    private JsonNode awaitInFeed(OrderId order, Predicate<JsonNode> condition) {
+        return await().until(() -> nextInFeed(order), it -> it.filter(condition).isPresent())
+                .orElseThrow();
+    }
+
+    private Optional<JsonNode> nextInFeed(OrderId order) {
         TestResponse page;
         do {
             page = warehouse.get("/api/orders/changes?cursor=" + cursor).expect(200);
             cursor = page.text("cursor");
             for (var change : page.at("changes")) {
                 if (change.at("/order/id").asString().equals(order.toString())) {
-                    return change.at("/order/status").asString().equals("PREPARING");
+                    return Optional.of(change.get("order"));
                 }
             }
         } while (page.at("hasMore").asBoolean());
-        return false;
+        return Optional.empty();
     }
 
     private static String search(OrderId order) {

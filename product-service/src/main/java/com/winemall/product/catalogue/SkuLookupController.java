@@ -6,7 +6,7 @@ import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Provides SKUs to order-service, for its reports and workbooks.
+/// Provides SKUs to order-service, for its reports, workbooks and order lines.
 @RestController
 class SkuLookupController implements SkuApi {
 

@@ -8,6 +8,7 @@ import com.winemall.order.orders.queries.OrderListRepository.Search;
 import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.CellarHandoff;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.order.orders.web.OrderViewAssembler;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.export.CsvWriter;
 import com.winemall.spreadsheets.export.DateRange;
@@ -49,18 +50,21 @@ class StaffOrderController {
     private final WorkbookService workbooks;
     private final CurrentSettings settings;
     private final CellarHandoff cellar;
+    private final OrderViewAssembler views;
 
     StaffOrderController(
             OrderListRepository list,
             OrderRepository orders,
             WorkbookService workbooks,
             CurrentSettings settings,
-            CellarHandoff cellar) {
+            CellarHandoff cellar,
+            OrderViewAssembler views) {
         this.list = list;
         this.orders = orders;
         this.workbooks = workbooks;
         this.settings = settings;
         this.cellar = cellar;
+        this.views = views;
     }
 
     /// OpenAPI allows only one operation per HTTP method and path, so this method shares its
@@ -75,8 +79,8 @@ class StaffOrderController {
                     """
                     Returns the caller's orders, newest first.
 
-                    Staff and API keys can set `scope=all` to search all customers' orders. These
-                    results include `customerId`, and are sorted oldest first unless
+                    Staff can set `scope=all` to search all customers' orders, and API keys must.
+                    These results include `customerId`, and are sorted oldest first unless
                     `newestFirst=true`. `q` matches order numbers (the last eight characters of the
                     ID) and tracking numbers regardless of separators, even within longer text.
 
@@ -91,7 +95,7 @@ class StaffOrderController {
             name = "scope",
             in = ParameterIn.QUERY,
             description =
-                    "For staff: all customers' orders. `q`, `refunded`, `postponed`, `from`, `until`, `newestFirst` and files need it.",
+                    "For staff: all customers' orders. API keys, `q`, `refunded`, `postponed`, `from`, `until`, `newestFirst` and files need it.",
             schema = @Schema(type = "string", allowableValues = "all"))
     PageOf<OrderView> all(
             Caller caller,
@@ -104,10 +108,7 @@ class StaffOrderController {
                         ? list.newestFirst(search, after(paging), paging.offset(), paging.size())
                         : list.page(search, after(paging), paging.offset(), paging.size());
         return PageOf.of(
-                        cellar.sendIfIntegration(caller, page),
-                        paging,
-                        () -> list.count(search, paging.countLimit()))
-                .map(OrderView::forStaff);
+                views.read(caller, page), paging, () -> list.count(search, paging.countLimit()));
     }
 
     /// The file has all orders that match. If `after` is given, it starts after that order.

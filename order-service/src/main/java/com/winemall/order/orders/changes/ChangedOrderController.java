@@ -10,8 +10,8 @@ import com.winemall.order.orders.payments.PaymentRepository;
 import com.winemall.order.orders.refunds.RefundRepository;
 import com.winemall.order.orders.refunds.RefundView;
 import com.winemall.order.orders.storage.OrderRepository;
-import com.winemall.order.orders.web.CellarHandoff;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.order.orders.web.OrderViewAssembler;
 import com.winemall.starter.database.dataloss.DataLossService;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -46,7 +46,7 @@ class ChangedOrderController {
     private final RefundRepository refunds;
     private final OrderChildRepository<Adjustment> adjustments;
     private final DataLossService dataLosses;
-    private final CellarHandoff cellar;
+    private final OrderViewAssembler views;
 
     ChangedOrderController(
             ChangeNumberRepository numbers,
@@ -55,14 +55,14 @@ class ChangedOrderController {
             RefundRepository refunds,
             OrderChildRepository<Adjustment> adjustments,
             DataLossService dataLosses,
-            CellarHandoff cellar) {
+            OrderViewAssembler views) {
         this.numbers = numbers;
         this.orders = orders;
         this.payments = payments;
         this.refunds = refunds;
         this.adjustments = adjustments;
         this.dataLosses = dataLosses;
-        this.cellar = cellar;
+        this.views = views;
     }
 
     /// @param cursor the cursor from the previous response; omit or leave empty to start with all
@@ -130,11 +130,11 @@ class ChangedOrderController {
                 adjustments.of(ids).stream()
                         .collect(Collectors.toMap(it -> it.id().value(), it -> it));
         Function<Refund, RefundView> view = it -> RefundView.of(it, adjusted.get(it.id()), reader);
-        return cellar.sendIfIntegration(reader, orders.findAll(ids)).stream()
+        return views.read(reader, orders.findAll(ids)).stream()
                 .sorted(Comparator.comparingInt(order -> changed.indexOf(order.id())))
                 .map(order ->
                         new ChangedOrder(
-                                OrderView.forStaff(order),
+                                order,
                                 ChangedPayment.of(paid.get(order.id())),
                                 refunded.getOrDefault(order.id(), List.of()).stream()
                                         .map(view)

@@ -6,16 +6,19 @@ import com.winemall.order.orders.OrderWatcherRegistry;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.storage.OrderRepository;
-import com.winemall.order.orders.web.CellarHandoff;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.order.orders.web.OrderViewAssembler;
 import com.winemall.order.shop.ShopOpenGate;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
+import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
+import com.winemall.tokens.Role;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -50,7 +53,7 @@ class OrderController {
     private final ShopOpenGate shopOpenGate;
     private final OrderRepository orders;
     private final OrderWatcherRegistry watchers;
-    private final CellarHandoff cellar;
+    private final OrderViewAssembler views;
     private final NewOrderFactory orderFactory;
 
     OrderController(
@@ -58,13 +61,13 @@ class OrderController {
             ShopOpenGate shopOpenGate,
             OrderRepository orders,
             OrderWatcherRegistry watchers,
-            CellarHandoff cellar,
+            OrderViewAssembler views,
             NewOrderFactory orderFactory) {
         this.newOrders = newOrders;
         this.shopOpenGate = shopOpenGate;
         this.orders = orders;
         this.watchers = watchers;
-        this.cellar = cellar;
+        this.views = views;
         this.orderFactory = orderFactory;
     }
 
@@ -174,13 +177,21 @@ class OrderController {
         }
     }
 
+    /// The security filter admits API keys, so that their rejection can say what is missing.
+    /// `scope=all` is not their default, because that list sends orders to the cellar.
+    ///
     /// @param status the order status to filter by
-    @RolesAllowed("CUSTOMER")
+    @RolesAllowed(AccessRules.ANY_TOKEN)
     @GetMapping
     PageOf<OrderView> listOwn(
             Caller caller,
             @RequestParam(required = false) @Nullable OrderStatus status,
             @Valid Paging paging) {
+        if (!caller.has(Role.CUSTOMER)) {
+            throw new ProblemException(
+                    CommonProblem.FORBIDDEN,
+                    "An API key has no orders of its own. Add scope=all to list the shop's orders");
+        }
         var after = paging.after() == null ? null : new OrderId(paging.after());
         var page = orders.of(caller.id(), status, after, paging.offset(), paging.size());
         return PageOf.of(page, paging, () -> orders.count(caller.id(), status)).map(OrderView::of);
@@ -213,6 +224,8 @@ class OrderController {
     @GetMapping("/{id}")
     OrderView find(Caller caller, @PathVariable UUID id) {
         var order = OrderAccess.asCustomerOrStaff(orders, caller, id);
-        return OrderView.of(cellar.sendIfIntegration(caller, List.of(order)).getFirst(), caller);
+        return order.customerId().equals(caller.id())
+                ? OrderView.of(order, caller)
+                : views.read(caller, List.of(order)).getFirst();
     }
 }

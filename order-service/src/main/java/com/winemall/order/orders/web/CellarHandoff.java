@@ -2,8 +2,6 @@ package com.winemall.order.orders.web;
 
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.starter.web.Caller;
-import com.winemall.tokens.Role;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
@@ -37,13 +35,5 @@ public class CellarHandoff {
                             .map(it -> awaiting.contains(it.id()) ? batch.get(it.id()).order() : it)
                             .toList();
                 });
-    }
-
-    /// Like [#send], if the reader is an API key that can ship orders. People read the live
-    /// console.
-    public List<Order> sendIfIntegration(Caller reader, List<Order> read) {
-        return reader.has(Role.CELLAR) && !reader.roles().contains(Role.CUSTOMER)
-                ? send(read)
-                : read;
     }
 }

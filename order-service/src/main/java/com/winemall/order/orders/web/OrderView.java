@@ -26,6 +26,7 @@ import com.winemall.starter.web.Caller;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -143,22 +144,27 @@ public record OrderView(
         @Nullable List<RequestedCase> requestedCases) {
 
     public static OrderView of(Order order) {
-        return view(order, false, false);
+        return view(order, false, false, Map.of());
     }
 
     /// Customers see the pick-up code of their own order; staff see the customer's id instead.
     /// Staff also see the entries of money in their own orders, such as the trial order.
     public static OrderView of(Order order, Caller caller) {
         return order.customerId().equals(caller.id())
-                ? view(order, false, caller.isStaff())
+                ? view(order, false, caller.isStaff(), Map.of())
                 : forStaff(order);
     }
 
     public static OrderView forStaff(Order order) {
-        return view(order, true, true);
+        return forStaff(order, Map.of());
     }
 
-    private static OrderView view(Order order, boolean forStaff, boolean showsLedger) {
+    static OrderView forStaff(Order order, Map<ProductId, String> skus) {
+        return view(order, true, true, skus);
+    }
+
+    private static OrderView view(
+            Order order, boolean forStaff, boolean showsLedger, Map<ProductId, String> skus) {
         var byStaff =
                 order.progress().reason() == CancelReason.OPERATOR
                         ? order.progress().cancellation()
@@ -168,8 +174,8 @@ public record OrderView(
                 order.id(),
                 order.status(),
                 order.progress().reason(),
-                order.bill().remainingLines().stream().map(LineView::of).toList(),
-                order.billing().basis().hasRefundedUnits() ? BoughtLine.allOf(order) : null,
+                order.bill().remainingLines().stream().map(it -> LineView.of(it, skus)).toList(),
+                order.billing().basis().hasRefundedUnits() ? BoughtLine.allOf(order, skus) : null,
                 order.checkout().promoCode(),
                 order.bill().subtotal(),
                 order.bill().discount(),
@@ -361,6 +367,8 @@ public record OrderView(
     /// An order line item.
     ///
     /// @param productId the product ID
+    /// @param sku the wine's current SKU, if it has one. Only an API key gets it, when it lists,
+    ///   retrieves or packs orders
     /// @param title the wine's name when stock was reserved
     /// @param unitPrice the unit price, in minor units of the shop's currency
     /// @param quantity the number of units (bottles or cases)
@@ -372,6 +380,7 @@ public record OrderView(
     /// @param packSize the number of bottles per unit; absent for single bottles
     public record LineView(
             ProductId productId,
+            @Nullable String sku,
             @JsonIgnore @Nullable LocalizedText title,
             long unitPrice,
             int quantity,
@@ -381,9 +390,10 @@ public record OrderView(
             @Nullable Integer packSize)
             implements Titled {
 
-        static LineView of(LineItem line) {
+        static LineView of(LineItem line, Map<ProductId, String> skus) {
             return new LineView(
                     line.productId(),
+                    skus.get(line.productId()),
                     line.title(),
                     line.unitPrice(),
                     line.quantity(),
@@ -424,6 +434,7 @@ public record OrderView(
     /// A line item as originally paid for.
     ///
     /// @param productId the product ID
+    /// @param sku the wine's current SKU, as in `lines`
     /// @param title the wine's name when stock was reserved
     /// @param unitPrice the unit price, in minor units of the shop's currency
     /// @param quantity the number of units paid for
@@ -431,6 +442,7 @@ public record OrderView(
     /// @param packSize the number of bottles per unit; absent for single bottles
     public record BoughtLine(
             ProductId productId,
+            @Nullable String sku,
             @JsonIgnore @Nullable LocalizedText title,
             long unitPrice,
             int quantity,
@@ -438,11 +450,12 @@ public record OrderView(
             @Nullable Integer packSize)
             implements Titled {
 
-        static List<BoughtLine> allOf(Order order) {
+        static List<BoughtLine> allOf(Order order, Map<ProductId, String> skus) {
             return order.billing().linesBought().stream()
                     .map(it ->
                             new BoughtLine(
                                     it.productId(),
+                                    skus.get(it.productId()),
                                     it.title(),
                                     it.unitPrice(),
                                     it.quantity(),

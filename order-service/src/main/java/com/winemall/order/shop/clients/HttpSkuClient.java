@@ -13,8 +13,8 @@ import java.util.stream.Gatherers;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 
-/// Looks up SKUs in product-service, with the operator's token. Only reports and workbooks use it,
-/// so no order depends on this call.
+/// Looks up SKUs in product-service, with the caller's token. Only reports, workbooks and API keys
+/// use it, so no purchase depends on this call.
 @Component
 class HttpSkuClient implements SkuClient {
 

@@ -1,0 +1,66 @@
+package com.winemall.order.orders.web;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.pricing.LineItem;
+import com.winemall.order.shop.SkuClient;
+import com.winemall.starter.web.Caller;
+import com.winemall.tokens.Role;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/// Builds the staff's view of orders, with what an integration needs to fulfil them.
+///
+/// An API key gets the current SKUs, with one lookup per response. Orders do not store them: a
+/// merchant often adds or corrects SKUs while orders are open, and a stored one could by then
+/// belong to another vintage. People need none, so the console works without product-service.
+///
+/// Call it outside a transaction. Both methods throw `SERVICE_UNAVAILABLE` if the lookup fails,
+/// because a line without a SKU means that its wine has none.
+@Component
+public class OrderViewAssembler {
+
+    private final SkuClient skus;
+    private final CellarHandoff cellar;
+
+    OrderViewAssembler(SkuClient skus, CellarHandoff cellar) {
+        this.skus = skus;
+        this.cellar = cellar;
+    }
+
+    /// Returns the views, and changes no order.
+    public List<OrderView> forStaff(Caller reader, List<Order> orders) {
+        return views(orders, skusFor(reader, orders));
+    }
+
+    /// Like [#forStaff], and sends the orders to the cellar if the reader is an API key that can
+    /// ship them. People read the live console.
+    public List<OrderView> read(Caller reader, List<Order> orders) {
+        // The lookup comes first, so that a failed request leaves the orders to their customers.
+        var found = skusFor(reader, orders);
+        boolean canShip = isApiKey(reader) && reader.has(Role.CELLAR);
+        return views(canShip ? cellar.send(orders) : orders, found);
+    }
+
+    private Map<ProductId, String> skusFor(Caller reader, List<Order> orders) {
+        if (!isApiKey(reader)) {
+            return Map.of();
+        }
+        var wines =
+                orders.stream()
+                        .flatMap(it -> it.lines().stream())
+                        .map(LineItem::productId)
+                        .collect(Collectors.toSet());
+        return skus.of(wines, Caller.currentAuthorization());
+    }
+
+    private static List<OrderView> views(List<Order> orders, Map<ProductId, String> skus) {
+        return orders.stream().map(it -> OrderView.forStaff(it, skus)).toList();
+    }
+
+    private static boolean isApiKey(Caller reader) {
+        return !reader.roles().contains(Role.CUSTOMER);
+    }
+}
