@@ -27,6 +27,8 @@ class DocsIT {
 
         assertThat(response.status()).isEqualTo(307);
         assertThat(response.header("Location")).isEqualTo("/docs/");
+        assertThat(Client.of(port).get("/docs?role=CELLAR").header("Location"))
+                .isEqualTo("/docs/?role=CELLAR");
     }
 
     @Test

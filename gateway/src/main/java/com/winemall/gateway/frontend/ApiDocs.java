@@ -11,8 +11,10 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.reactive.function.server.RouterFunctions;
+import org.springframework.web.reactive.function.server.ServerRequest;
 import org.springframework.web.reactive.function.server.ServerResponse;
 import org.webjars.WebJarVersionLocator;
+import reactor.core.publisher.Mono;
 
 /// Swagger UI with `docs/reference/openapi.yaml`, which the build copies into the gateway. It loads
 /// nothing from other hosts.
@@ -31,7 +33,7 @@ class ApiDocs {
         var version = new WebJarVersionLocator().version("swagger-ui");
         var swaggerUi = "META-INF/resources/webjars/swagger-ui/" + version + "/";
         return RouterFunctions.route()
-                .GET("/docs", _ -> ServerResponse.temporaryRedirect(URI.create(PAGE)).build())
+                .GET("/docs", ApiDocs::redirectToPage)
                 .GET(
                         PAGE,
                         _ ->
@@ -50,6 +52,13 @@ class ApiDocs {
                 .resources(FILES, new ClassPathResource("docs/"), ApiDocs::cache)
                 .resources(FILES, new ClassPathResource(swaggerUi), ApiDocs::cache)
                 .build();
+    }
+
+    /// Keeps the query, which has the page's filter.
+    private static Mono<ServerResponse> redirectToPage(ServerRequest request) {
+        var query = request.uri().getRawQuery();
+        var page = URI.create(query == null ? PAGE : PAGE + "?" + query);
+        return ServerResponse.temporaryRedirect(page).build();
     }
 
     private static void cache(Resource file, HttpHeaders headers) {

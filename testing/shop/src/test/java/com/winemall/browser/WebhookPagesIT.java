@@ -5,6 +5,7 @@ import static com.winemall.browser.Console.openAction;
 import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator.FilterOptions;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -38,6 +39,28 @@ class WebhookPagesIT extends ConsoleTest {
     @AfterEach
     void stop_the_endpoint() {
         busyEndpoint.stop(0);
+    }
+
+    @Test
+    void the_api_reference_shows_the_operations_of_the_chosen_roles() {
+        var operations = page.locator(".opblock-summary");
+        var packing = operations.filter(new FilterOptions().setHasText("Mark an order as packed"));
+        var cellar = page.getByLabel("CELLAR");
+
+        page.setViewportSize(1280, 900);
+        open("/docs?role=CELLAR");
+        page.locator(".opblock-tag").getByText("Fulfilment").click();
+
+        assertThat(cellar).isChecked();
+        assertThat(packing).isVisible();
+        assertThat(page.locator("#roles output")).hasText(Pattern.compile("^\\d\\d of \\d{3} "));
+        saveScreenshot("api-reference-cellar");
+
+        page.getByLabel("ACCOUNTING").check();
+        cellar.uncheck();
+
+        assertThat(packing).hasCount(0);
+        assertThat(page).hasURL(Pattern.compile("/docs/\\?role=ACCOUNTING(#|$)"));
     }
 
     @Test
