@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,8 +57,11 @@ class DocumentedCommandsIT {
         var till = Map.of("name", "Documented", "roles", List.of("CELLAR"));
         var key = MALL.client().post("/api/keys", MALL.admin(), till).expect(201).body().get("key");
         Files.writeString(directory.resolve("sales.csv"), "sku,quantity\nBAR-2019,1\n");
+        // `WarehouseIT` runs the other blocks.
         var commands =
-                String.join("\n", blocks("how-to/integrations.md", "sh"))
+                blocks("how-to/integrations.md", "sh").stream()
+                        .filter(block -> block.startsWith("curl"))
+                        .collect(Collectors.joining("\n"))
                         .replace("https://shop.example", "http://localhost:8080");
 
         var output = bash(CURL_WITH_STATUS + "KEY=" + key + "\n" + commands);

@@ -2,13 +2,11 @@ package com.winemall.shop.journeys;
 
 import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.winemall.starter.messaging.kafka.PollConsumerRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,15 +32,11 @@ class TutorialIT extends Journey {
     /// Other tests order the sample wines, so this one has its own.
     private static final String WINE = "Tutorial";
 
-    private static final Duration STEP_TIMEOUT = Duration.ofMinutes(2);
-
     @TempDir private Path directory;
 
     @Test
     void the_commands_print_what_the_tutorial_shows() throws IOException, InterruptedException {
-        assumeTrue(
-                bash("command -v curl && command -v jq || echo missing").endsWith("jq\n"),
-                "Install curl and jq to run this test");
+        var terminal = Terminal.withCurlAndJq(directory);
         // The first order of a JVM can take longer than the tutorial's requests wait.
         shop.newShopper().buy(merchant.addWine(1), 1);
         merchant.addWine(6, Map.of("name", WINE));
@@ -57,7 +51,7 @@ class TutorialIT extends Journey {
         List<String> output = List.of();
         for (var block : BLOCK.matcher(tutorial).results().toList()) {
             if (block.group(1).equals("sh")) {
-                output = run(block.group(2));
+                output = run(terminal, block.group(2));
             } else {
                 assertThat(output).containsExactlyElementsOf(block.group(2).lines().toList());
             }
@@ -72,11 +66,12 @@ class TutorialIT extends Journey {
         shop.services().keySet().forEach(service -> consumersOf(service).start());
     }
 
-    private List<String> run(String block) throws IOException, InterruptedException {
+    private List<String> run(Terminal terminal, String block)
+            throws IOException, InterruptedException {
         var output = new StringBuilder();
         for (var step : STEP.matcher(block).results().toList()) {
             if (step.group(1) == null) {
-                output.append(bash(step.group()));
+                output.append(terminal.run(step.group()));
             } else {
                 mall(step.group(1).split(" ", -1));
             }
@@ -95,31 +90,5 @@ class TutorialIT extends Journey {
     private PollConsumerRegistry consumersOf(String service) {
         return Objects.requireNonNull(shop.services().get(service), service)
                 .getBean(PollConsumerRegistry.class);
-    }
-
-    /// Variables and functions carry over to the next call, as they do in a terminal.
-    private String bash(String commands) throws IOException, InterruptedException {
-        var script =
-                """
-                touch session; source ./session; set -ae
-                %s
-                { export -p; declare -f; } > session
-                """
-                        .formatted(commands);
-        var file = directory.resolve("output");
-        var process =
-                new ProcessBuilder("bash", "-c", script)
-                        .directory(directory.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(file.toFile())
-                        .start();
-        try {
-            assertThat(process.waitFor(STEP_TIMEOUT)).as("%s has ended", commands).isTrue();
-        } finally {
-            process.destroy();
-        }
-        var output = Files.readString(file);
-        assertThat(process.exitValue()).as("%s%n%s", commands, output).isZero();
-        return output;
     }
 }
