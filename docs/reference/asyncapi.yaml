@@ -2497,7 +2497,7 @@ components:
             withdrawnAt: "2026-01-02T03:04:05.006007Z"
     OrderAddedToBox:
       name: OrderAddedToBox
-      description: "The customer has added this unpaid order to the box of a paid one, and pays no delivery for it."
+      description: "The customer or staff have added this unpaid order to the box of a paid one, with which it shares the delivery cost."
       headers:
         type: object
         properties:
@@ -2547,7 +2547,7 @@ components:
             addedAt: "2026-01-02T03:04:05.006007Z"
     WithdrawalRequested:
       name: WithdrawalRequested
-      description: "The customer exercised the right of withdrawal for these units, and will return them."
+      description: The customer exercised the right of withdrawal for these units.
       headers:
         type: object
         properties:
@@ -2596,6 +2596,9 @@ components:
             items:
               $ref: "#/components/schemas/PricedLine"
             description: The other wines of the same request; absent if there are none.
+          inShop:
+            type: boolean
+            description: "True if the order has not left the shop, so that there is nothing to return; otherwise absent."
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2652,6 +2655,7 @@ components:
                   en: Margaux
                 unitPrice: 600000
                 quantity: 1
+            inShop: true
     WithdrawalEnded:
       name: WithdrawalEnded
       description: A withdrawal has ended without a refund.

@@ -24,7 +24,7 @@ export const BuyerRights = ({ version, days = shop.withdrawalDays, isCheckout }:
           </a>,
           (link) => messages.checkout.terms.sentence({ link }),
         )}{" "}
-        {messages.checkout.withdrawal({ days })}{" "}
+        {messages.checkout.withdrawal({ days, country: shop.country })}{" "}
         {isCheckout && messages.checkout.minors({ country: shop.country })}
       </small>
     </p>

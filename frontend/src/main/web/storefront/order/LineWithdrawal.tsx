@@ -136,9 +136,10 @@ export function WithdrawalOutcome({ order, until, reason, quote }: OutcomeProps)
   if (lastDay && isPast(until)) return <p>{text.late({ day: lastDay })}</p>;
   const afterReturn = reason === "CHANGED_MIND" ? text.detail : text.merchantFault;
   const explain = isInShop(order) ? text.inShop.detail : afterReturn;
+  const { noRefund } = isInShop(order) ? text.inShop : text;
   return (
     <>
-      <p>{refundsNothing(quote) ? text.noRefund : explain({ refund: money(quote.refund) })}</p>
+      <p>{refundsNothing(quote) ? noRefund : explain({ refund: money(quote.refund) })}</p>
       {lastDay && <p>{text.until({ day: lastDay })}</p>}
     </>
   );

@@ -436,13 +436,13 @@ class NotificationServiceIT {
         var line = new PricedLine(newProduct(), LocalizedText.of("Barolo"), 20_000, 1);
         var first =
                 new OrderEvent.WithdrawalRequested(
-                        order, 6, customer, line, DUE, null, null, null, null);
+                        order, 6, customer, line, DUE, null, null, null, null, null);
 
         List.<OrderEvent>of(
                         first,
                         first,
                         new OrderEvent.WithdrawalRequested(
-                                order, 7, customer, line, DUE, null, null, null, null),
+                                order, 7, customer, line, DUE, null, null, null, null, null),
                         new OrderEvent.WithdrawalEnded(
                                 order,
                                 8,

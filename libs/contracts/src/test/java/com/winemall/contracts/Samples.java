@@ -487,7 +487,7 @@ final class Samples {
         add(
                 Topics.ORDER_EVENTS,
                 new OrderEvent.WithdrawalRequested(
-                        ORDER, 7, CUSTOMER, returned, AT, null, null, null, null));
+                        ORDER, 7, CUSTOMER, returned, AT, null, null, null, null, null));
         add(
                 Topics.ORDER_EVENTS,
                 "damaged",
@@ -498,6 +498,7 @@ final class Samples {
                         returned,
                         AT,
                         WithdrawalReason.DAMAGED,
+                        null,
                         null,
                         null,
                         null));
@@ -531,7 +532,8 @@ final class Samples {
                         null,
                         555_000L,
                         new Repricing(45_000, 0, 0),
-                        List.of(returned)));
+                        List.of(returned),
+                        true));
         add(
                 Topics.ORDER_EVENTS,
                 "received",

@@ -76,6 +76,7 @@ public sealed interface FulfilmentEmail extends EmailContent.AboutOrder {
     /// @param defect the reported defect, or null for a change of mind
     /// @param refund the refund to expect; absent if the return is already settled
     /// @param moreLines the other wines of the same request
+    /// @param inShop true if the order has not left the shop
     record WithdrawalConfirmed(
             OrderId orderId,
             Line line,
@@ -83,7 +84,8 @@ public sealed interface FulfilmentEmail extends EmailContent.AboutOrder {
             @Nullable WithdrawalReason defect,
             @Nullable Amount refund,
             @Nullable RepricingReasons repricing,
-            @Nullable List<Line> moreLines)
+            @Nullable List<Line> moreLines,
+            @Nullable Boolean inShop)
             implements FulfilmentEmail {
 
         /// Whether the remaining items lose as much as the returned ones cost.

@@ -106,7 +106,8 @@ final class OrderEmailFactory {
                                             : null,
                                     amountIfAny(it.refund()),
                                     RepricingReasons.of(it.repricing()),
-                                    it.moreLines() == null ? null : lines(it.moreLines())));
+                                    it.moreLines() == null ? null : lines(it.moreLines()),
+                                    it.inShop()));
             case OrderEvent.WithdrawalEnded it ->
                     new ToCustomer(
                             it.customerId(),

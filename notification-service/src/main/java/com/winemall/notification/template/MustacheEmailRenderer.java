@@ -13,6 +13,7 @@ import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.sending.ClaimedEmail;
 import com.winemall.notification.sending.EmailRenderer;
 import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.PriceNote;
 import com.winemall.settings.ShopSettings;
 import com.winemall.settings.colours.Palette;
 import com.winemall.settings.installation.ShopUrl;
@@ -27,6 +28,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -188,6 +190,9 @@ class MustacheEmailRenderer implements EmailRenderer, EmailPreviewRenderer {
                 now.branding().palette().light(),
                 now.merchant(),
                 now.law(),
+                Optional.ofNullable(PriceNote.of(now))
+                        .filter(it -> it.includesVat() || it.plusDelivery())
+                        .orElse(null),
                 now.notices().applicableUnder(now.law()).stream()
                         .filter(it -> it.kind().display() == PrescribedNotice.Display.TEXT)
                         .map(LegalNotice::content)
@@ -216,6 +221,7 @@ class MustacheEmailRenderer implements EmailRenderer, EmailPreviewRenderer {
     /// @param shopName a Korean particle depends on the last letter of the word before it, so only
     ///   `의`, `에` and `에서`, which have one form, may follow this name
     /// @param logo its path; null if the shop has none
+    /// @param priceNote null if there is nothing to say beside the price of an offer
     /// @param prescribedTexts the notices that the layout shows below the seller
     /// @param transfer the bank transfer details, if the email requests one
     /// @param timeToPay the time that is left at this attempt, if a payment request states it
@@ -233,6 +239,7 @@ class MustacheEmailRenderer implements EmailRenderer, EmailPreviewRenderer {
             Palette.Shades colours,
             Merchant merchant,
             ConsumerLaw law,
+            @Nullable PriceNote priceNote,
             List<LocalizedText> prescribedTexts,
             @Nullable Transfer transfer,
             @Nullable Duration timeToPay,

@@ -13,12 +13,16 @@ import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.sending.Recipient;
 import com.winemall.settings.ShopSettings;
 import com.winemall.settings.language.Languages;
+import com.winemall.settings.sections.DeliveryOffer;
 import com.winemall.settings.sections.Merchant;
 import com.winemall.settings.sections.ShopRegion;
+import com.winemall.settings.sections.Vat;
 import com.winemall.test.TestClock;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Currency;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -54,7 +58,9 @@ class EmailsAbroadTest {
                                     "FR",
                                     ZoneId.of("Europe/Paris"),
                                     Currency.getInstance("EUR"),
-                                    14));
+                                    14))
+                    .with(new Vat(BigDecimal.valueOf(20)))
+                    .with(new DeliveryOffer(true, 690, null, null, false, List.of(), List.of()));
 
     private static final MustacheEmailRenderer RENDERER =
             new MustacheEmailRenderer(
@@ -94,6 +100,36 @@ class EmailsAbroadTest {
         assertThat(write(EmailKind.ORDER_PAID, paid, Language.ENGLISH).text())
                 .contains("within 3 days");
         assertThat(write(EmailKind.ORDER_PAID, paid, Language.KOREAN).text()).contains("날부터 3일 이내");
+    }
+
+    @Test
+    void the_right_of_withdrawal_is_not_limited_to_unopened_wine()
+            throws ReflectiveOperationException {
+        var paid = SAMPLES.of(OrderEmail.OrderPaid.class);
+
+        for (var language : Languages.all()) {
+            assertThat(write(EmailKind.ORDER_PAID, paid, language).text())
+                    .doesNotContain("unopened", "non ouvertes", "ungeöffnet", "개봉");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            names = {
+                "ANNOUNCEMENT",
+                "RELEASE_REMINDER",
+                "ALLOCATION_OFFERED",
+                "ALLOCATION_REMINDER"
+            })
+    void an_offer_says_what_its_price_includes(EmailKind kind) throws ReflectiveOperationException {
+        var offer = SAMPLES.of(kind.contentType());
+        var rates = "https://shop.winemall.test/delivery";
+
+        assertThat(write(kind, offer, Language.ENGLISH).text())
+                .contains("Incl. VAT,\nplus delivery: " + rates);
+        for (var language : Languages.all()) {
+            assertThat(write(kind, offer, language).html()).contains(rates);
+        }
     }
 
     @Test

@@ -83,7 +83,14 @@ class MustacheEmailRendererTest {
         var line = new Line(LocalizedText.of("Barolo", "바롤로"), new Amount(600_000), 2, 6);
         var confirmed =
                 new FulfilmentEmail.WithdrawalConfirmed(
-                        ORDER, line, Instant.parse("2026-12-04T05:07:00Z"), null, null, null, null);
+                        ORDER,
+                        line,
+                        Instant.parse("2026-12-04T05:07:00Z"),
+                        null,
+                        null,
+                        null,
+                        null,
+                        null);
         var rejected =
                 new FulfilmentEmail.WithdrawalEnded(
                         ORDER, line, true, "It was opened.", null, null, null);
@@ -94,9 +101,9 @@ class MustacheEmailRendererTest {
                 .containsPattern("Received at: .*2026.*:07");
         assertThat(write(confirmed, HANEUL).html()).contains("바롤로, 6병들이 2묶음", "접수 일시: 2026");
         assertThat(write(rejected, JANE).text())
-                .contains("cannot accept a return", "It was opened.");
+                .contains("cannot accept your withdrawal", "It was opened.");
         assertThat(write(rejected, HANEUL).html()).contains("환불해 드릴 수 없습니다", "It was opened.");
-        assertThat(write(kept, JANE).subject()).endsWith("Your return has been cancelled");
+        assertThat(write(kept, JANE).subject()).endsWith("Your withdrawal has been cancelled");
     }
 
     @Test
@@ -1198,7 +1205,7 @@ class MustacheEmailRendererTest {
         var rioja = new Line(LocalizedText.of("Rioja"), new Amount(10_000), 1, null);
         var content =
                 new FulfilmentEmail.WithdrawalConfirmed(
-                        ORDER, barolo, DUE, null, new Amount(50_000), null, List.of(rioja));
+                        ORDER, barolo, DUE, null, new Amount(50_000), null, List.of(rioja), null);
 
         assertThat(RENDERER.render(claimed(content, JANE)).text())
                 .contains("Barolo, 2 bottles", "Rioja, 1 bottle", "Expected refund: ₩50,000");
@@ -1248,10 +1255,10 @@ class MustacheEmailRendererTest {
         var lost = RepricingReasons.of(new Repricing(18_000, 0, 0));
         var nothing =
                 new FulfilmentEmail.WithdrawalConfirmed(
-                        ORDER, line, DUE, null, new Amount(0), lost, null);
+                        ORDER, line, DUE, null, new Amount(0), lost, null, null);
         var less =
                 new FulfilmentEmail.WithdrawalConfirmed(
-                        ORDER, line, DUE, null, new Amount(16_000), lost, null);
+                        ORDER, line, DUE, null, new Amount(16_000), lost, null, null);
         var received =
                 new FulfilmentEmail.WithdrawalEnded(ORDER, line, true, null, true, lost, null);
 
@@ -1266,17 +1273,31 @@ class MustacheEmailRendererTest {
     }
 
     @Test
+    void a_withdrawal_before_the_shipment_asks_for_no_return() {
+        var line = PAYMENT_REQUEST.lines().getFirst();
+        var confirmed =
+                new FulfilmentEmail.WithdrawalConfirmed(
+                        ORDER, line, DUE, null, new Amount(16_000), null, null, true);
+
+        assertThat(write(confirmed, JANE).text())
+                .contains("Expected refund: ₩16,000", "nothing to send back")
+                .doesNotContainIgnoringCase("return");
+        assertThat(write(confirmed, HANEUL).text()).doesNotContain("반품", "반송 비용");
+    }
+
+    @Test
     void the_shop_pays_the_return_shipping_only_for_its_own_fault() {
         var line = PAYMENT_REQUEST.lines().getFirst();
         var leaking =
                 new FulfilmentEmail.WithdrawalConfirmed(
-                        ORDER, line, DUE, WithdrawalReason.DAMAGED, null, null, null);
+                        ORDER, line, DUE, WithdrawalReason.DAMAGED, null, null, null, null);
         var unwanted =
-                new FulfilmentEmail.WithdrawalConfirmed(ORDER, line, DUE, null, null, null, null);
+                new FulfilmentEmail.WithdrawalConfirmed(
+                        ORDER, line, DUE, null, null, null, null, null);
 
         assertThat(write(leaking, JANE).text())
                 .contains("Reason: The wine arrived broken or leaking.", "at our expense")
-                .doesNotContain("unopened");
+                .doesNotContain("at your own expense");
         assertThat(write(leaking, HANEUL).text()).contains("사유: 파손 또는 누수", "저희가 부담");
         assertThat(write(unwanted, JANE).text())
                 .contains("at your own expense")

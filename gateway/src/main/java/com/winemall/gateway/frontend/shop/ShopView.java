@@ -6,8 +6,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.order.PaymentMethod;
+import com.winemall.settings.PriceNote;
 import com.winemall.settings.ShopSettings;
-import com.winemall.settings.delivery.VatRateChange;
 import com.winemall.settings.installation.TrialMode;
 import com.winemall.settings.law.AdultsOnly;
 import com.winemall.settings.law.ConsumerLaw;
@@ -17,7 +17,6 @@ import com.winemall.settings.sections.Branding;
 import com.winemall.settings.sections.LegalNotices.LegalNotice;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The shop's public business details, branding and selling terms.
@@ -102,26 +101,6 @@ public record ShopView(
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record ContentLink(String slug, LocalizedText title, @Nullable Boolean inFooter) {}
 
-    /// What a price includes and leaves out.
-    ///
-    /// @param includesVat whether the shop charges VAT
-    /// @param plusDelivery whether delivery can cost extra
-    record PriceNote(boolean includesVat, boolean plusDelivery) {
-
-        static PriceNote of(ShopSettings settings) {
-            var vat = settings.vat();
-            var delivery = settings.delivery();
-            return new PriceNote(
-                    Stream.concat(
-                                    Stream.ofNullable(vat.percent()),
-                                    vat.changes().stream().map(VatRateChange::percent))
-                            .anyMatch(it -> it.signum() > 0),
-                    delivery.offered()
-                            && delivery.tariff().zones().stream()
-                                    .anyMatch(it -> it.prices().getLast().cost() > 0));
-        }
-    }
-
     /// A notice that the law of the shop's country prescribes.
     ///
     /// @param kind the notice
@@ -153,7 +132,6 @@ public record ShopView(
         var region = settings.region();
         var branding = settings.branding();
         var invoices = settings.invoices();
-        boolean isInEu = settings.law().isInEuropeanUnion();
         return new ShopView(
                 merchant.name(),
                 merchant.representative(),
@@ -166,8 +144,8 @@ public record ShopView(
                 region.country(),
                 region.withdrawalDays(),
                 settings.law().demandsPricePerLitre(),
-                isInEu ? PriceNote.of(settings) : null,
-                isInEu ? true : null,
+                PriceNote.of(settings),
+                settings.law().isInEuropeanUnion() ? true : null,
                 settings.law().demandsFoodInformation()
                         ? ConsumerLaw.FIRST_VINTAGE_WITH_INGREDIENTS
                         : null,

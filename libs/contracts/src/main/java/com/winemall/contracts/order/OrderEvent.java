@@ -415,21 +415,23 @@ public sealed interface OrderEvent extends Message {
             OrderId orderId, long version, CustomerId customerId, Instant withdrawnAt)
             implements OrderEvent {}
 
-    /// The customer has added this unpaid order to the box of a paid one, and pays no delivery for
-    /// it.
+    /// The customer or staff have added this unpaid order to the box of a paid one, with which it
+    /// shares the delivery cost.
     ///
     /// @param boxId the order with which the box began
     record OrderAddedToBox(
             OrderId orderId, long version, CustomerId customerId, OrderId boxId, Instant addedAt)
             implements OrderEvent {}
 
-    /// The customer exercised the right of withdrawal for these units, and will return them.
+    /// The customer exercised the right of withdrawal for these units.
     ///
     /// @param reason the return reason; absent means a change of mind
     /// @param refund what this return adds to the refund of the earlier open ones, in minor units;
     ///   absent if the event is republished after the return was settled
     /// @param repricing why the refund is less than the price of the units; absent if it is not
     /// @param moreLines the other wines of the same request; absent if there are none
+    /// @param inShop true if the order has not left the shop, so that there is nothing to return;
+    ///   otherwise absent
     record WithdrawalRequested(
             OrderId orderId,
             long version,
@@ -439,7 +441,8 @@ public sealed interface OrderEvent extends Message {
             @Nullable WithdrawalReason reason,
             @Nullable Long refund,
             @Nullable Repricing repricing,
-            @Nullable List<PricedLine> moreLines)
+            @Nullable List<PricedLine> moreLines,
+            @Nullable Boolean inShop)
             implements OrderEvent {}
 
     /// A withdrawal has ended without a refund.

@@ -352,9 +352,11 @@ final class Timeline {
                                 TimelineCode.WITHDRAWAL_REQUESTED,
                                 it.quantity(),
                                 texts.of(it.title()))));
-        entries.add(
-                entries.removeLast()
-                        .followedBy(texts.expectedRefund(request.refund(), request.repricing())));
+        var refund =
+                Boolean.TRUE.equals(request.inShop())
+                        ? texts.refundWithoutReturn(request.refund(), request.repricing())
+                        : texts.expectedRefund(request.refund(), request.repricing());
+        entries.add(entries.removeLast().followedBy(refund));
     }
 
     private TimelineEntry withdrawalEnded(WithdrawalEnded ended) {

@@ -62,11 +62,24 @@ record TimelineTexts(Language language, ZoneId zone, ShopCurrency currency) {
         if (refund == null) {
             return sentence("withdrawal.refundUnknown");
         }
-        List<String> sentences = new ArrayList<>();
-        sentences.add(
+        return withRepricing(
                 refund == 0 && repricing != null
                         ? sentence("withdrawal.noRefund")
-                        : sentence("withdrawal.refund", money(refund)));
+                        : sentence("withdrawal.refund", money(refund)),
+                repricing);
+    }
+
+    /// Like [#expectedRefund], for wine that has not left the shop.
+    String refundWithoutReturn(@Nullable Long refund, @Nullable Repricing repricing) {
+        var noReturn = sentence("withdrawal.inShop");
+        return refund == null
+                ? noReturn
+                : withRepricing(
+                        noReturn + " " + sentence("withdrawal.expected", money(refund)), repricing);
+    }
+
+    private String withRepricing(String text, @Nullable Repricing repricing) {
+        List<String> sentences = new ArrayList<>(List.of(text));
         if (repricing != null) {
             sentences.add(sentence("order.repriced", money(repricing.total())));
             sentences.addAll(reasons(repricing));

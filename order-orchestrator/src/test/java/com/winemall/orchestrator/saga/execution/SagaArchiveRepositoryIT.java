@@ -140,7 +140,7 @@ class SagaArchiveRepositoryIT {
         archiveAfter(91);
         handle(
                 new WithdrawalRequested(
-                        id, 5, order.customerId(), BOTTLE, now, null, null, null, null));
+                        id, 5, order.customerId(), BOTTLE, now, null, null, null, null, null));
         archiveAfter(91);
         var adjusted =
                 handle(

@@ -261,7 +261,7 @@ class TimelineIT {
         mall.publish(new OrderEvent.DeliveryUndone(id, 7, customer, now));
         mall.publish(
                 new OrderEvent.WithdrawalRequested(
-                        id, 8, customer, line, now, null, null, null, null));
+                        id, 8, customer, line, now, null, null, null, null, null));
         mall.publish(
                 new OrderEvent.WithdrawalEnded(
                         id, 9, customer, line, true, "It was opened.", now, null, null, null));
@@ -280,7 +280,7 @@ class TimelineIT {
                         line(
                                 "WITHDRAWAL",
                                 "REJECTED",
-                                "We cannot accept the return of 1 × Barolo. It was opened."));
+                                "We cannot accept your withdrawal for 1 × Barolo. It was opened."));
     }
 
     @Test

@@ -68,6 +68,15 @@ class TimelineTextsTest {
                 .endsWith("an automatic discount or a mixed case price (18,000 won).");
     }
 
+    @Test
+    void wine_that_is_still_in_the_shop_is_refunded_without_a_return() {
+        assertThat(english.refundWithoutReturn(null, null))
+                .isEqualTo("You have nothing to send back.");
+        assertThat(english.refundWithoutReturn(2_000L, new Repricing(18_000, 0, 0)))
+                .startsWith("You have nothing to send back. Your expected refund is 2,000 won.")
+                .endsWith("an automatic discount or a mixed case price (18,000 won).");
+    }
+
     /// [Timeline] puts the sentences of the excluded codes together from several texts.
     @ParameterizedTest
     @EnumSource(

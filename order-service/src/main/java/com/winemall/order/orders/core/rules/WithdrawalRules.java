@@ -125,7 +125,8 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
                 reason,
                 quote.map(Quote::refund).orElse(null),
                 quote.map(it -> it.repricing().orNull()).orElse(null),
-                units.size() > 1 ? units.stream().skip(1).map(this::lineOf).toList() : null);
+                units.size() > 1 ? units.stream().skip(1).map(this::lineOf).toList() : null,
+                order.status().isDispatched() ? null : true);
     }
 
     /// Records received bottles and refunds them, unless they were refunded in advance. The rest of

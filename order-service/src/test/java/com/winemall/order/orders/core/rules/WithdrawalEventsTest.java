@@ -41,6 +41,7 @@ class WithdrawalEventsTest {
                                 WithdrawalReason.CHANGED_MIND,
                                 29_625L,
                                 null,
+                                null,
                                 null));
 
         stored.then(it -> it.withdrawals().reject(id, "It was opened."));
@@ -59,6 +60,15 @@ class WithdrawalEventsTest {
                                 null,
                                 null));
         stored.then(it -> it.withdrawals().reject(id, "It was opened.")).assertUnchanged();
+    }
+
+    @Test
+    void a_withdrawal_before_the_shipment_says_that_the_wine_is_in_the_shop() {
+        var paid = anOrder().paid();
+
+        paid.then(it -> it.withdrawals().request(ALMAVIVA, 1, WithdrawalReason.CHANGED_MIND));
+
+        assertThat(paid.event(WithdrawalRequested.class).inShop()).isTrue();
     }
 
     @Test
