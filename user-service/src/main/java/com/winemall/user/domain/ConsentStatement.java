@@ -1,5 +1,7 @@
 package com.winemall.user.domain;
 
+import jakarta.persistence.Column;
+import jakarta.persistence.Embeddable;
 import java.time.Instant;
 import java.time.LocalDate;
 
@@ -9,4 +11,9 @@ import java.time.LocalDate;
 /// @param givenUntil the last day on which a consent was collected; used as the date of each
 /// @param by the name of the administrator who made the statement
 /// @param at when the statement was made
-public record ConsentStatement(String givenWhere, LocalDate givenUntil, String by, Instant at) {}
+@Embeddable
+public record ConsentStatement(
+        @Column(name = "consent_given_where") String givenWhere,
+        @Column(name = "consent_given_until") LocalDate givenUntil,
+        @Column(name = "consent_stated_by") String by,
+        @Column(name = "consent_stated_at") Instant at) {}

@@ -1,5 +1,9 @@
 package com.winemall.user.domain;
 
+import jakarta.persistence.Column;
+import jakarta.persistence.Embeddable;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
 import java.time.Instant;
 
 /// An entry in a customer's marketing consent history.
@@ -7,7 +11,11 @@ import java.time.Instant;
 /// @param agreed true if consent was given, false if it was withdrawn
 /// @param decidedAt when the decision was made
 /// @param source where the decision came from
-public record MarketingChoice(boolean agreed, Instant decidedAt, Source source) {
+@Embeddable
+public record MarketingChoice(
+        @Column(name = "marketing_agreed") boolean agreed,
+        @Column(name = "marketing_decided_at") Instant decidedAt,
+        @Column(name = "marketing_source") @Enumerated(EnumType.STRING) Source source) {
 
     /// Where a decision was made.
     public enum Source {

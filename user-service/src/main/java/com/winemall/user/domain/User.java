@@ -3,7 +3,6 @@ package com.winemall.user.domain;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
-import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.starter.clients.api.user.ImportedAddress;
 import com.winemall.starter.clients.api.user.Profile;
@@ -15,6 +14,7 @@ import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.secret.RandomToken;
 import jakarta.persistence.Column;
 import jakarta.persistence.Convert;
+import jakarta.persistence.Embedded;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
@@ -22,7 +22,6 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import jakarta.persistence.Version;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -100,9 +99,7 @@ public final class User extends EntityWithAssignedId<UUID> {
     /// The staff note about the customer.
     private @Nullable String note;
 
-    private @Nullable Instant blockedAt;
-    private @Nullable String blockedBy;
-    private @Nullable String blockReason;
+    @Embedded private @Nullable AccountBlock block;
     private @Nullable Instant importedAt;
     private boolean unclaimed;
 
@@ -112,16 +109,8 @@ public final class User extends EntityWithAssignedId<UUID> {
     private boolean beganWithLink;
     private boolean guest;
     private int emailCorrections;
-    private @Nullable Boolean marketingAgreed;
-    private @Nullable Instant marketingDecidedAt;
-
-    @Enumerated(EnumType.STRING)
-    private MarketingChoice.@Nullable Source marketingSource;
-
-    private @Nullable String consentGivenWhere;
-    private @Nullable LocalDate consentGivenUntil;
-    private @Nullable String consentStatedBy;
-    private @Nullable Instant consentStatedAt;
+    @Embedded private @Nullable MarketingChoice marketing;
+    @Embedded private @Nullable ConsentStatement consentStatement;
 
     /// It is made with the first decision and never changes, so that links in old emails work.
     private @Nullable String unsubscribeToken;
@@ -271,44 +260,31 @@ public final class User extends EntityWithAssignedId<UUID> {
 
     /// Returns the latest decision about marketing, or null if there has been none.
     public @Nullable MarketingChoice marketing() {
-        return marketingAgreed == null
-                ? null
-                : new MarketingChoice(
-                        marketingAgreed,
-                        Objects.requireNonNull(marketingDecidedAt),
-                        Objects.requireNonNull(marketingSource));
+        return marketing;
     }
 
     /// Whether the latest decision is a consent. It may still wait for a confirmed address.
     public boolean agreesToMarketing() {
-        return Boolean.TRUE.equals(marketingAgreed);
+        return marketing != null && marketing.agreed();
     }
 
     /// Whether the age check has found a minor, and has not been passed since.
     public boolean isKnownMinor() {
-        return !adult && marketingSource == MarketingChoice.Source.AGE_CHECK;
+        return !adult
+                && marketing != null
+                && marketing.source() == MarketingChoice.Source.AGE_CHECK;
     }
 
     /// Returns null unless a consent was imported on the merchant's word. It outlasts that consent.
     public @Nullable ConsentStatement consentStatement() {
-        return consentGivenWhere == null
-                ? null
-                : new ConsentStatement(
-                        consentGivenWhere,
-                        Objects.requireNonNull(consentGivenUntil),
-                        Objects.requireNonNull(consentStatedBy),
-                        Objects.requireNonNull(consentStatedAt));
+        return consentStatement;
     }
 
     public void recordConsentStatement(ConsentStatement statement) {
-        consentGivenWhere = statement.givenWhere();
-        consentGivenUntil = statement.givenUntil();
-        consentStatedBy = statement.by();
-        consentStatedAt = statement.at();
+        consentStatement = statement;
     }
 
     public Profile profile() {
-        var choice = marketing();
         return new Profile(
                 id(),
                 email,
@@ -324,7 +300,7 @@ public final class User extends EntityWithAssignedId<UUID> {
                 isUnclaimed() ? true : null,
                 guest ? true : null,
                 guest ? correctionsLeft() : null,
-                choice != null && choice.agreed() ? choice.decidedAt() : null,
+                marketing != null && marketing.agreed() ? marketing.decidedAt() : null,
                 groups().isEmpty() ? null : groups(),
                 importedAddress);
     }
@@ -332,27 +308,15 @@ public final class User extends EntityWithAssignedId<UUID> {
     /// Leaves out a decision that a stranger may have made with this address. It also leaves out
     /// that of the age check, because an email would confirm it as the user's own choice.
     public @Nullable MarketingDecision marketingDecision() {
-        var choice = marketing();
-        return choice == null
-                        || choice.source() == MarketingChoice.Source.AGE_CHECK
-                        || (choice.needsConfirmedAddress() && !emailConfirmed)
+        return marketing == null
+                        || marketing.source() == MarketingChoice.Source.AGE_CHECK
+                        || (marketing.needsConfirmedAddress() && !emailConfirmed)
                 ? null
                 : new MarketingDecision(
-                        choice.agreed(),
-                        choice.decidedAt(),
-                        choice.source() == MarketingChoice.Source.IMPORT,
+                        marketing.agreed(),
+                        marketing.decidedAt(),
+                        marketing.source() == MarketingChoice.Source.IMPORT,
                         Objects.requireNonNull(unsubscribeToken));
-    }
-
-    AccountState accountState(MailboxHasher mailboxHasher) {
-        return new AccountState(
-                groups(),
-                isUnclaimed(),
-                isUnconfirmed(),
-                marketingDecision(),
-                isKnownMinor() ? true : null,
-                blockedAt != null ? mailboxHasher.hash(this) : null,
-                guest ? true : null);
     }
 
     /// Whether a visitor typed the address, which may therefore be another person's.
@@ -451,24 +415,15 @@ public final class User extends EntityWithAssignedId<UUID> {
 
     /// Returns null unless staff have blocked the account.
     public @Nullable AccountBlock block() {
-        return blockedAt == null
-                ? null
-                : new AccountBlock(
-                        blockedAt,
-                        Objects.requireNonNull(blockedBy),
-                        Objects.requireNonNull(blockReason));
+        return block;
     }
 
     public void blockWith(AccountBlock block) {
-        blockedAt = block.at();
-        blockedBy = block.by();
-        blockReason = block.reason();
+        this.block = block;
     }
 
     public void unblock() {
-        blockedAt = null;
-        blockedBy = null;
-        blockReason = null;
+        block = null;
     }
 
     @Nullable ImportedAddress importedAddress() {
@@ -488,9 +443,7 @@ public final class User extends EntityWithAssignedId<UUID> {
 
     /// `MarketingConsentService.record` has to add the decision to the history.
     public void decide(MarketingChoice choice) {
-        marketingAgreed = choice.agreed();
-        marketingDecidedAt = choice.decidedAt();
-        marketingSource = choice.source();
+        marketing = choice;
         if (unsubscribeToken == null) {
             unsubscribeToken = RandomToken.next().value();
         }
@@ -536,13 +489,12 @@ public final class User extends EntityWithAssignedId<UUID> {
 
     /// @param confirmed the confirmed address, which replaces the current one if different
     public void confirmEmail(EmailAddress confirmed, Instant now) {
-        var choice = marketing();
         if (!emailConfirmed
-                && choice != null
-                && choice.agreed()
-                && choice.needsConfirmedAddress()) {
+                && marketing != null
+                && marketing.agreed()
+                && marketing.needsConfirmedAddress()) {
             // The consent takes effect now, and its two years begin.
-            marketingDecidedAt = now;
+            marketing = new MarketingChoice(true, now, marketing.source());
         }
         confirmedAt = emailConfirmed ? confirmedAt : Objects.requireNonNullElse(importedAt, now);
         email = confirmed.value();

@@ -1,6 +1,7 @@
 package com.winemall.user.domain;
 
 import com.winemall.contracts.topic.Topics;
+import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
@@ -69,7 +70,7 @@ public class UserEventPublisher {
                                         user.name(),
                                         user.locale().code(),
                                         user.createdAt(),
-                                        user.accountState(mailboxHasher)))
+                                        accountState(user)))
                         .toArray(UserEvent[]::new));
     }
 
@@ -105,7 +106,7 @@ public class UserEventPublisher {
                                         user.name(),
                                         user.locale().code(),
                                         now,
-                                        user.accountState(mailboxHasher)))
+                                        accountState(user)))
                         .toArray(UserEvent[]::new));
     }
 
@@ -123,5 +124,16 @@ public class UserEventPublisher {
 
     private static Outgoing outgoing(UserEvent event) {
         return Outgoing.to(Topics.USER_EVENTS, event.customerId() + "/" + event.version(), event);
+    }
+
+    private AccountState accountState(User user) {
+        return new AccountState(
+                user.groups(),
+                user.isUnclaimed(),
+                user.isUnconfirmed(),
+                user.marketingDecision(),
+                user.isKnownMinor() ? true : null,
+                user.block() != null ? mailboxHasher.hash(user) : null,
+                user.isGuest() ? true : null);
     }
 }
