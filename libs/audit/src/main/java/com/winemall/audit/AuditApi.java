@@ -5,10 +5,10 @@ import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.service.annotation.GetExchange;
@@ -32,12 +32,13 @@ public interface AuditApi {
     @GetExchange("/audit/changes")
     Set<UUID> changes(@RequestParam Instant since);
 
-    /// Returns a page of the [AuditFacts] or [ComputedFacts] with this name.
+    /// Returns a page of the [AuditFacts] or [ComputedFacts] with this name, as a JSON array that
+    /// the caller reads straight into its own type.
     ///
     /// @param ids the IDs to filter by; none for all facts
     /// @param after the pagination cursor: the last ID of the previous page
-    @GetExchange("/audit/{name}")
-    List<Map<String, @Nullable Object>> facts(
+    @GetExchange(url = "/audit/{name}", accept = MediaType.APPLICATION_JSON_VALUE)
+    byte[] facts(
             @PathVariable String name,
             @RequestParam(required = false) @Nullable IdList ids,
             @RequestParam(defaultValue = "00000000-0000-0000-0000-000000000000") UUID after,

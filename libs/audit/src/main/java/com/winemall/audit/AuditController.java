@@ -20,6 +20,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.json.JsonMapper;
 
 @RestController
 class AuditController implements AuditApi {
@@ -29,6 +30,7 @@ class AuditController implements AuditApi {
     private final ObjectProvider<AuditChanges> changes;
     private final Map<String, AuditFacts> facts;
     private final ObjectProvider<ComputedFacts> computed;
+    private final JsonMapper json;
     private final Clock clock;
 
     AuditController(
@@ -37,11 +39,13 @@ class AuditController implements AuditApi {
             ObjectProvider<AuditChanges> changes,
             ObjectProvider<AuditFacts> facts,
             ObjectProvider<ComputedFacts> computed,
+            JsonMapper json,
             Clock clock) {
         this.queries = queries;
         this.checks = checks;
         this.changes = changes;
         this.computed = computed;
+        this.json = json;
         this.clock = clock;
         this.facts = facts.stream().collect(toMap(AuditFacts::name, each -> each));
     }
@@ -68,11 +72,14 @@ class AuditController implements AuditApi {
 
     @RolesAllowed({"ADMIN", "AUDITOR"})
     @Override
-    public List<Map<String, @Nullable Object>> facts(
-            String name, @Nullable IdList ids, UUID after, int limit) {
+    public byte[] facts(String name, @Nullable IdList ids, UUID after, int limit) {
         Map<String, Object> parameters = new HashMap<>(scope(idsIn(ids).isEmpty(), idsIn(ids)));
         parameters.put("after", after);
         parameters.put("limit", limit);
+        return json.writeValueAsBytes(page(name, parameters));
+    }
+
+    private List<Map<String, @Nullable Object>> page(String name, Map<String, Object> parameters) {
         var found = facts.get(name);
         if (found != null) {
             return queries.facts(found, parameters);

@@ -3,7 +3,7 @@ package com.winemall.orchestrator.audit;
 import java.util.function.IntConsumer;
 
 /// Turns the steps that an audit has taken into a percentage. Comparing the orders counts as one
-/// half, and the other steps share the rest equally.
+/// half, and the other steps share the rest equally. Thread-safe.
 final class AuditProgressTracker {
 
     private final int steps;
@@ -17,22 +17,22 @@ final class AuditProgressTracker {
         this.percentDone = percentDone;
     }
 
-    void stepDone() {
+    synchronized void stepDone() {
         stepsDone++;
         report();
     }
 
     /// @param estimate the approximate number of orders
-    void expectOrders(long estimate) {
+    synchronized void expectOrders(long estimate) {
         orders = Math.max(1, estimate);
     }
 
-    void ordersDone(int count) {
+    synchronized void ordersDone(int count) {
         ordersDone = Math.min(orders, ordersDone + count);
         report();
     }
 
-    void allOrdersDone() {
+    synchronized void allOrdersDone() {
         ordersDone = orders;
         report();
     }

@@ -51,8 +51,8 @@ class AuditTokenClient {
         return secret != null && !secret.value().isBlank();
     }
 
-    /// Returns the `Authorization` header for the thread of one audit, which may last longer than a
-    /// token.
+    /// Returns the `Authorization` header for the threads of one audit, which may last longer than
+    /// a token.
     ///
     /// @throws org.springframework.web.client.RestClientException if user-service issues no token;
     ///   the supplier throws it, too
@@ -62,7 +62,7 @@ class AuditTokenClient {
             private String header = authorization();
 
             @Override
-            public String get() {
+            public synchronized String get() {
                 if (clock.instant().isAfter(issuedAt.plus(REFRESH_AGE))) {
                     header = authorization();
                     issuedAt = clock.instant();

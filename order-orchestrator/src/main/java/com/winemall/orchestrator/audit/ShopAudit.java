@@ -18,6 +18,7 @@ import com.winemall.orchestrator.audit.rules.Facts;
 import com.winemall.orchestrator.audit.rules.OrderRule;
 import com.winemall.orchestrator.audit.rules.ReadModelRule;
 import com.winemall.orchestrator.audit.rules.SagaFactReader;
+import com.winemall.starter.Prefetch;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import java.time.Clock;
@@ -35,6 +36,7 @@ import java.util.UUID;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -45,7 +47,8 @@ import org.springframework.web.client.RestClientException;
 ///
 /// There is no consistent snapshot, so two facts may disagree merely because a change is in flight.
 /// A violation counts only if the order is unchanged for the grace period and a second read returns
-/// the same facts, which shows that they all held at once.
+/// the same facts, which shows that they all held at once. So the lists can be read at the same
+/// time, and beside the services' own checks.
 @Component
 class ShopAudit {
 
@@ -120,6 +123,33 @@ class ShopAudit {
         var auditProgressTracker =
                 new AuditProgressTracker(
                         SERVICES.size() + ReadModelRule.ALL.size() + 1, percentDone);
+        var own = Prefetch.start(() -> ownChecks(authorization, scope, auditProgressTracker));
+        var filter =
+                switch (scope) {
+                    case AuditScope.Everything _ -> new FactFilter.All(pageSize);
+                    case AuditScope.Changes(_, var since, var suspects, _) -> {
+                        var changed = new HashSet<>(own.get().changed());
+                        changed.addAll(sagas.changedSince(since));
+                        changed.addAll(suspects);
+                        yield FactFilter.of(changed);
+                    }
+                };
+        auditProgressTracker.expectOrders(
+                filter instanceof FactFilter.Some(var ids) ? ids.size() : sagas.count());
+        var reader = new FactReader(clients, authorization);
+        var readModels =
+                Prefetch.start(() -> readModels(reader, scope, filter, lag, auditProgressTracker));
+        var orders = compare(reader, scope, filter, pageSize, lag, auditProgressTracker);
+        auditProgressTracker.allOrdersDone();
+        return Stream.of(own.get().checks(), orders, readModels.get())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private OwnChecks ownChecks(
+            Supplier<String> authorization,
+            AuditScope scope,
+            AuditProgressTracker auditProgressTracker) {
         List<Check> checks = new ArrayList<>();
         Set<UUID> changed = new HashSet<>();
         for (var service : SERVICES) {
@@ -136,20 +166,16 @@ class ShopAudit {
             }
             auditProgressTracker.stepDone();
         }
-        var filter =
-                switch (scope) {
-                    case AuditScope.Everything _ -> new FactFilter.All(pageSize);
-                    case AuditScope.Changes(_, var since, var suspects, _) -> {
-                        changed.addAll(sagas.changedSince(since));
-                        changed.addAll(suspects);
-                        yield FactFilter.of(changed);
-                    }
-                };
-        auditProgressTracker.expectOrders(
-                scope instanceof AuditScope.Everything ? sagas.count() : changed.size());
-        var reader = new FactReader(clients, authorization);
-        checks.addAll(compare(reader, scope, filter, pageSize, lag, auditProgressTracker));
-        auditProgressTracker.allOrdersDone();
+        return new OwnChecks(checks, changed);
+    }
+
+    private List<Check> readModels(
+            FactReader reader,
+            AuditScope scope,
+            FactFilter filter,
+            Duration lag,
+            AuditProgressTracker auditProgressTracker) {
+        List<Check> checks = new ArrayList<>();
         var readModels = new ReadModelAudit(reader);
         for (var rule : ReadModelRule.ALL) {
             checks.add(readModels.check(rule, scope, filter, clock.instant(), lag));
@@ -157,7 +183,6 @@ class ShopAudit {
         }
         checks.add(new SaleAudit(reader, filter).check());
         auditProgressTracker.stepDone();
-
         return checks;
     }
 
@@ -191,12 +216,14 @@ class ShopAudit {
                 for (var rule : OrderRule.ALL) {
                     var grace = rule.id().grace();
                     var problem = rule.test().apply(facts, now.plus(grace));
+                    if (problem == null) {
+                        continue;
+                    }
                     var wait = rule.id() == AuditRule.OUTCOME_HAS_EMAIL ? grace.plus(lag) : grace;
                     boolean isStrict = scope.isStrictAbout(rule.id()) && facts.isPaid();
-                    if (problem != null
-                            && (isStrict
-                                    || facts.areOlderThan(now.minus(wait))
-                                    || scope.hasFinding(rule.id(), facts.orderId()))) {
+                    if (isStrict
+                            || facts.areOlderThan(now.minus(wait))
+                            || scope.hasFinding(rule.id(), facts.orderId())) {
                         suspects.add(new Suspect(rule, problem, facts, isStrict));
                     }
                 }
@@ -298,6 +325,11 @@ class ShopAudit {
     static String reason(RestClientException e) {
         return "no response: " + e.getClass().getSimpleName();
     }
+
+    /// What the services report about their own data.
+    ///
+    /// @param changed the IDs that an incremental audit has to compare
+    private record OwnChecks(List<Check> checks, Set<UUID> changed) {}
 
     /// @param isStrict the result of [AuditScope#isStrictAbout]
     private record Suspect(OrderRule rule, String problem, Facts facts, boolean isStrict) {}

@@ -28,10 +28,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.springframework.web.client.RestClient;
@@ -107,6 +108,7 @@ final class FakeServices implements AutoCloseable {
         server.createContext(
                 "/orders/lookups/audit-timing",
                 exchange -> respond(exchange, JSON.writeValueAsBytes(timing)));
+        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.start();
     }
 
@@ -211,7 +213,7 @@ final class FakeServices implements AutoCloseable {
     }
 
     private void list(String path) {
-        SortedMap<String, Object> list = new TreeMap<>();
+        SortedMap<String, Object> list = new ConcurrentSkipListMap<>();
         lists.put(path, list);
         server.createContext(
                 path,

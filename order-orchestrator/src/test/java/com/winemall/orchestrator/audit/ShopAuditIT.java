@@ -406,13 +406,11 @@ class ShopAuditIT {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var fact = orderIs(order, "PREPARING");
         services.stubFact(fact);
-        services.stubFact(hold(order, "COMMITTED"));
         services.stubFact(emailsOf(order, "ORDER_PAID"));
         clock.advance(GRACE.plusMillis(1));
-        // The order is cancelled after its row was read.
+        // The first reading has the order before its cancellation, and the stock after it.
         services.beforeResponse(path -> {
-            if (path.contains("/live-holds") && path.contains("limit=5000")) {
-                services.losesHold(fact);
+            if (path.contains("/audit/orders?ids=")) {
                 services.stubFact(orderIs(order, "CANCELLED"));
             }
         });

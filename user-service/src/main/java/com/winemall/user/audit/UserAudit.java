@@ -28,12 +28,14 @@ class UserAudit {
     /// `PROFILE` has a hash of what notification-service's read model keeps, which `CustomerAudit`
     /// there computes in the same way. The consent is the one that [User#marketingDecision]
     /// publishes. The email to a VIP is expected only for 30 days, because it is deleted later.
+    ///
+    /// Without its own limit, the first branch would hash all further users for each page.
     @Bean
     AuditFacts userProfiles() {
         return new AuditFacts(
                 "users",
                 """
-                select id, version, changed_at as since,
+                (select id, version, changed_at as since,
                        array_remove(array[
                            'ACCOUNT',
                            'PROFILE ' || left(encode(sha256(convert_to(concat_ws(
@@ -50,6 +52,8 @@ class UserAudit {
                                 then 'BECAME_VIP' end], null) as items
                 from user_account left join user_change using (id)
                 where id > :after and (:all or id = any(:ids::uuid[]))
+                order by id
+                limit :limit)
                 union all
                 select id, 0, changed_at, '{}'
                 from user_change

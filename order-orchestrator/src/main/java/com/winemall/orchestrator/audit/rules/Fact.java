@@ -28,8 +28,12 @@ public sealed interface Fact {
         static final Set<String> CANCELLATION_EMAILS =
                 Set.of("OUT_OF_STOCK", "ORDER_TIMED_OUT", "ORDER_CANCELED", "REPLACEMENT_CANCELED");
 
+        private static final Set<String> ENDED = Set.of("STOCK_OUT", "TIMEOUT", "CANCELLED");
+        private static final Set<String> PAID =
+                Set.of("PREPARING", "SHIPPING", "DELIVERED", "READY", "COLLECTED");
+
         boolean isEnded() {
-            return Set.of("STOCK_OUT", "TIMEOUT", "CANCELLED").contains(status);
+            return ENDED.contains(status);
         }
 
         boolean isBeingPaid() {
@@ -37,8 +41,7 @@ public sealed interface Fact {
         }
 
         boolean isPaid() {
-            return Set.of("PREPARING", "SHIPPING", "DELIVERED", "READY", "COLLECTED")
-                    .contains(status);
+            return PAID.contains(status);
         }
 
         /// The email kinds of which the customer must have at least one.

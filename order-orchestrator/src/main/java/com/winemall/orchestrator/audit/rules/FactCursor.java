@@ -1,5 +1,6 @@
 package com.winemall.orchestrator.audit.rules;
 
+import com.winemall.starter.Prefetch;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -10,18 +11,19 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.client.RestClientException;
 
 /// A cursor over another service's list (keyset pagination). It stops at the end or at the first
-/// failure.
+/// failure. It prefetches one page, so that the services work at the same time.
 public final class FactCursor {
 
     private final Function<UUID, List<Fact>> pages;
     private final Deque<Fact> buffer = new ArrayDeque<>();
-    private UUID last = FactReader.BEFORE_ALL;
+    private Prefetch<List<Fact>> nextPage;
     private boolean atEnd;
     private @Nullable RestClientException failure;
 
     /// @param pages a function that fetches the page after an order ID
     public FactCursor(Function<UUID, List<Fact>> pages) {
         this.pages = pages;
+        this.nextPage = Prefetch.start(() -> pages.apply(FactReader.BEFORE_ALL));
     }
 
     /// The id of the next order in the list.
@@ -44,13 +46,14 @@ public final class FactCursor {
 
     private void readPage() {
         try {
-            buffer.addAll(pages.apply(last));
+            buffer.addAll(nextPage.get());
         } catch (RestClientException e) {
             failure = e;
         }
         atEnd = buffer.isEmpty();
         if (!atEnd) {
-            last = buffer.getLast().orderId();
+            var last = buffer.getLast().orderId();
+            nextPage = Prefetch.start(() -> pages.apply(last));
         }
     }
 }

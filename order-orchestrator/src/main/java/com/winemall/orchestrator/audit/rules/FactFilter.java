@@ -5,7 +5,6 @@ import com.winemall.audit.IdList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -23,9 +22,7 @@ public sealed interface FactFilter {
     int IDS_MAX = 100;
 
     /// Returns the next rows after an id, or none at the end of the list.
-    ///
-    /// @param list the name of the list
-    List<Map<String, @Nullable Object>> page(AuditApi auditApi, String list, UUID after);
+    <T> List<T> page(UUID after, Rows<T> rows);
 
     static FactFilter of(Collection<UUID> ids) {
         var sorted = new TreeSet<>(AS_POSTGRES);
@@ -33,24 +30,29 @@ public sealed interface FactFilter {
         return new Some(sorted);
     }
 
+    /// Requests the rows of one list.
+    interface Rows<T> {
+
+        /// @param ids the IDs to filter by; null for all rows
+        List<T> read(@Nullable IdList ids, UUID after, int limit);
+    }
+
     record All(int pageSize) implements FactFilter {
 
         @Override
-        public List<Map<String, @Nullable Object>> page(
-                AuditApi auditApi, String list, UUID after) {
-            return auditApi.facts(list, null, after, pageSize);
+        public <T> List<T> page(UUID after, Rows<T> rows) {
+            return rows.read(null, after, pageSize);
         }
     }
 
     record Some(NavigableSet<UUID> ids) implements FactFilter {
 
         @Override
-        public List<Map<String, @Nullable Object>> page(
-                AuditApi auditApi, String list, UUID after) {
+        public <T> List<T> page(UUID after, Rows<T> rows) {
             for (var next = idsAfter(after); !next.isEmpty(); next = idsAfter(next.getLast())) {
-                var rows = auditApi.facts(list, new IdList(next), after, AuditApi.PAGE_SIZE_MAX);
-                if (!rows.isEmpty()) {
-                    return rows;
+                var page = rows.read(new IdList(next), after, AuditApi.PAGE_SIZE_MAX);
+                if (!page.isEmpty()) {
+                    return page;
                 }
             }
             return List.of();

@@ -75,10 +75,12 @@ public final class FactReader {
     ///   type
     <T> List<T> page(FactList list, FactFilter filter, UUID after, Class<? extends T> type) {
         var api = clients.withToken(AuditApi.class, list.service(), authorization.get());
+        var reader = JsonMapper.shared().readerForListOf(type);
         try {
-            return filter.page(api, list.name(), after).stream()
-                    .<T>map(row -> JsonMapper.shared().convertValue(row, type))
-                    .toList();
+            return filter.page(
+                    after,
+                    (ids, start, limit) ->
+                            reader.<List<T>>readValue(api.facts(list.name(), ids, start, limit)));
         } catch (JacksonException e) {
             throw new RestClientException("the rows of " + list + " cannot be read", e);
         }

@@ -1,7 +1,6 @@
 package com.winemall.order.backoffice.audit;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 
 import com.winemall.audit.AuditQueryRunner;
 import com.winemall.audit.ComputedFacts;
@@ -12,17 +11,18 @@ import com.winemall.order.orders.core.billing.BilledOrder;
 import com.winemall.order.orders.core.payments.PaymentMode;
 import com.winemall.order.orders.storage.OrderRowMapper;
 import com.winemall.starter.database.jdbc.RecordMapper;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -107,50 +107,77 @@ class BalanceFactProvider implements ComputedFacts {
                 movements.sumsWithoutChargebacks(
                         ids,
                         page.stream().collect(Collectors.toMap(Paid::orderId, Paid::projected)));
-        var stored = withTheirBoxes(jdbc, ids);
-        var owed = owed(stored.values());
+        var stored = new StoredOrders();
+        jdbc.sql(WITH_THEIR_BOXES).param("ids", texts(ids, OrderId::value)).query(stored::add);
+        var owed = stored.amountsOwed();
         List<Map<String, @Nullable Object>> facts = new ArrayList<>();
         for (var paid : page) {
             Map<String, @Nullable Object> fact = new LinkedHashMap<>();
             fact.put("orderId", paid.orderId().value());
             fact.put("booked", booked.get(paid.orderId()));
             fact.put("unbooked", paid.unbooked());
-            var order = Objects.requireNonNull(stored.get(paid.orderId()));
+            var order = Objects.requireNonNull(stored.states.get(paid.orderId()));
             // The books have nothing for a corrected order until its money arrives.
             fact.put(
                     "owed",
-                    order.isCorrected()
-                            ? 0
-                            : Objects.requireNonNull(owed.get(paid.orderId())).amount());
+                    order.isCorrected() ? 0 : Objects.requireNonNull(owed.get(paid.orderId())));
             fact.put("since", order.updatedAt());
             facts.add(fact);
         }
         return facts;
     }
 
-    private static Map<OrderId, Stored> withTheirBoxes(JdbcClient jdbc, Set<OrderId> ids) {
-        return jdbc
-                .sql(WITH_THEIR_BOXES)
-                .param("ids", texts(ids, OrderId::value))
-                .query((row, number) ->
-                        new Stored(
-                                OrderRowMapper.BILLED.mapRow(row, number),
-                                row.getBoolean("is_corrected"),
-                                instant(row, "updated_at")))
-                .list()
-                .stream()
-                .collect(Collectors.toMap(it -> it.order().id(), it -> it));
+    /// Collects the rows of [#WITH_THEIR_BOXES]. Most orders of a release have the same bill, so
+    /// the amount of an order that travels alone is computed once for each set of column values.
+    private static final class StoredOrders {
+
+        private static final List<String> INPUTS =
+                Stream.of(OrderRowMapper.BILLED.names().split(", ", -1))
+                        .filter(it -> !it.equals("id"))
+                        .toList();
+
+        private final Map<OrderId, State> states = new HashMap<>();
+        private final Map<List<@Nullable String>, Long> owedByInputs = new HashMap<>();
+        private final Map<OrderId, Long> owedAlone = new HashMap<>();
+        private final Map<OrderId, List<BilledOrder>> boxes = new HashMap<>();
+
+        void add(ResultSet row) throws SQLException {
+            var state = RecordMapper.read(row, State.class);
+            states.put(state.id(), state);
+            if (row.getObject("box_id") == null) {
+                owedAlone.put(state.id(), owedAlone(row));
+            } else {
+                var order = OrderRowMapper.BILLED.mapRow(row, 0);
+                boxes.computeIfAbsent(order.box(), _ -> new ArrayList<>()).add(order);
+            }
+        }
+
+        private long owedAlone(ResultSet row) throws SQLException {
+            List<@Nullable String> inputs = new ArrayList<>();
+            for (var column : INPUTS) {
+                inputs.add(row.getString(column));
+            }
+            var amount = owedByInputs.get(inputs);
+            if (amount == null) {
+                var order = OrderRowMapper.BILLED.mapRow(row, 0);
+                amount =
+                        Objects.requireNonNull(AmountOwed.ofBilled(List.of(order)).get(order.id()))
+                                .amount();
+                owedByInputs.put(inputs, amount);
+            }
+            return amount;
+        }
+
+        Map<OrderId, Long> amountsOwed() {
+            Map<OrderId, Long> amounts = new HashMap<>(owedAlone);
+            for (var box : boxes.values()) {
+                AmountOwed.ofBilled(box).forEach((id, owed) -> amounts.put(id, owed.amount()));
+            }
+            return amounts;
+        }
     }
 
-    private static Map<OrderId, AmountOwed> owed(Collection<Stored> orders) {
-        var boxes =
-                orders.stream().map(Stored::order).collect(Collectors.groupingBy(BilledOrder::box));
-        Map<OrderId, AmountOwed> owed = new HashMap<>();
-        boxes.values().forEach(box -> owed.putAll(AmountOwed.ofBilled(box)));
-        return owed;
-    }
-
-    private record Stored(BilledOrder order, boolean isCorrected, Instant updatedAt) {}
+    private record State(OrderId id, boolean isCorrected, Instant updatedAt) {}
 
     /// @param unbooked the sum of the refunds that were granted and have no booking
     /// @param projected the sum of its bookings in the reports' read model, which may lag
