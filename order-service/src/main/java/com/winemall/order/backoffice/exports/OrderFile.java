@@ -7,12 +7,14 @@ import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.queries.OrderListRepository;
 import com.winemall.order.orders.queries.OrderListRepository.Search;
 import com.winemall.spreadsheets.export.CsvWriter;
+import com.winemall.starter.Prefetch;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /// The orders that a file is to have. They are read in batches, so that no database connection
@@ -45,15 +47,22 @@ record OrderFile(
     }
 
     Iterable<List<Order>> batches() {
+        Iterable<List<Order>> stored =
+                () ->
+                        Stream.iterate(
+                                        orders.page(search, after, 0, BATCH),
+                                        batch -> !batch.isEmpty(),
+                                        batch ->
+                                                batch.size() < BATCH
+                                                        ? List.of()
+                                                        : orders.page(
+                                                                search,
+                                                                batch.getLast().id(),
+                                                                0,
+                                                                BATCH))
+                                .iterator();
         return () ->
-                Stream.iterate(
-                                orders.page(search, after, 0, BATCH),
-                                batch -> !batch.isEmpty(),
-                                batch ->
-                                        batch.size() < BATCH
-                                                ? List.of()
-                                                : orders.page(
-                                                        search, batch.getLast().id(), 0, BATCH))
+                StreamSupport.stream(Prefetch.oneAhead(stored).spliterator(), false)
                         .map(beforeWriting)
                         .iterator();
     }

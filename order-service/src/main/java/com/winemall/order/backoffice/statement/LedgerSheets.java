@@ -30,6 +30,7 @@ import com.winemall.order.backoffice.statement.Booking.Kind;
 import com.winemall.order.backoffice.workbooks.StaffWorkbook;
 import com.winemall.spreadsheets.export.DeferredRows;
 import com.winemall.spreadsheets.export.RowSink;
+import com.winemall.starter.Prefetch;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.List;
@@ -69,7 +70,7 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
                         COUNTRY,
                         EXPORT,
                         INVOICE_NUMBER));
-        for (var batch : ledger.batches()) {
+        for (var batch : Prefetch.oneAhead(ledger.batches())) {
             file.names().lookUpBuyers(batch.stream().map(Booking::customerId));
             var numbers = documents.of(batch);
             for (var it : batch.stream().filter(booking -> booking.amount() != 0).toList()) {
@@ -133,7 +134,7 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
     /// Writes a row for each wine and each delivery that a movement was for.
     public void lines() throws IOException {
         beginLines();
-        for (var batch : ledger.batches()) {
+        for (var batch : Prefetch.oneAhead(ledger.batches())) {
             file.names().lookUpBuyers(batch.stream().map(Booking::customerId));
             lines(batch, file);
         }
