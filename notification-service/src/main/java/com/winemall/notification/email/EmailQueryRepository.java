@@ -14,12 +14,14 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
@@ -37,6 +39,29 @@ public class EmailQueryRepository {
             left join customer c on c.id = m.customer_id
             """;
 
+    /// From this offset on, it is cheaper to find all unsent emails than to read the skipped ones.
+    private static final int LATE_OFFSET = 2_000;
+
+    /// No index has the sent emails by ID, but two have all others. So this reads no skipped row.
+    private static final String ONLY_SENT =
+            """
+             where not exists (
+                select from (select id from email where status in ('PENDING', 'SENDING')
+                             union all
+                             select id from email where status in (%s)
+                             offset 0) as unsent
+                where unsent.id = m.id)
+            """
+                    .formatted(
+                            EnumSet.complementOf(
+                                            EnumSet.of(
+                                                    EmailStatus.PENDING,
+                                                    EmailStatus.SENDING,
+                                                    EmailStatus.SENT))
+                                    .stream()
+                                    .map(it -> "'" + it + "'")
+                                    .collect(Collectors.joining(", ")));
+
     private final JdbcClient jdbc;
     private final CachedValue<Long> total = new CachedValue<>();
     private final Clock clock;
@@ -52,7 +77,7 @@ public class EmailQueryRepository {
         return filtered(
                         SELECT
                                 + "where m.id = any(array(select id from email m"
-                                + where(filter)
+                                + where(filter, paging)
                                 + (paging.after() == null ? "" : " and m.id < :after")
                                 + " order by m.id desc limit :size offset :offset)) order by m.id desc",
                         filter)
@@ -68,7 +93,7 @@ public class EmailQueryRepository {
         if (paging.exactTotal()) {
             return filter.isAll() ? total.get(() -> count(filter)) : count(filter);
         }
-        var rows = "from email m" + where(filter) + " order by m.id desc";
+        var rows = "from email m" + where(filter, paging) + " order by m.id desc";
         return filtered(paging.countQuery(rows), filter).query(Long.class).single();
     }
 
@@ -270,6 +295,12 @@ public class EmailQueryRepository {
                 .param("cause", filter.cause())
                 .param("recipient", filter.recipient())
                 .param("customer", filter.customer() == null ? null : filter.customer().value());
+    }
+
+    private static String where(Filter filter, Paging paging) {
+        return paging.offset() >= LATE_OFFSET && filter.equals(Filter.of(EmailStatus.SENT))
+                ? ONLY_SENT
+                : where(filter);
     }
 
     /// The status is a literal, so that PostgreSQL can use partial indexes. A filter with an index

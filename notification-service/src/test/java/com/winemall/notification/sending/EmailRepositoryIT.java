@@ -56,6 +56,32 @@ class EmailRepositoryIT {
             TestSender.claims(database, TestSettings.with(Map.of("per-second", "1000")));
 
     @Test
+    void a_late_page_of_sent_emails_has_no_others() {
+        var customer = database.customer("ko");
+        database.write(
+                IntStream.range(0, 2_400)
+                        .mapToObj(i -> about("order-" + i, 1, new Customer(customer)))
+                        .toList());
+        database.jdbc
+                .sql(
+                        """
+                        update email
+                        set status = case when cause like '%1' then 'WITHDRAWN' else 'SENT' end,
+                            message_id = id::text
+                        where cause not like '%00'
+                        """)
+                .update();
+        var sent = EmailQueryRepository.Filter.of(EmailStatus.SENT);
+        var paging = new Paging(21, 100, null, false);
+
+        assertThat(database.queries.list(sent, paging))
+                .map(EmailSummary::status)
+                .hasSize(37)
+                .containsOnly(EmailStatus.SENT);
+        assertThat(database.queries.count(sent, paging)).isEqualTo(2_137);
+    }
+
+    @Test
     void several_threads_that_write_the_same_emails_write_each_once()
             throws InterruptedException, ExecutionException {
         var customer = database.customer("ko");

@@ -48,6 +48,12 @@ record CustomerSearch(
     Matches by(Ranking ranking) {
         var newest = matching(false, FEW, null);
         boolean areFew = newest.total() <= FEW;
+        if (!areFew && isUnfiltered()) {
+            var page = buyers.top(ranking, paging.offset(), paging.size());
+            if (page.size() == paging.size()) {
+                return new Matches(page, newest.total());
+            }
+        }
         var ranked = areFew ? sorted(newest.ids(), ranking) : top(ranking);
         Stream<CustomerId> all = ranked.stream();
         if (ranked.size() < end()) {
@@ -66,10 +72,10 @@ record CustomerSearch(
     }
 
     private List<CustomerId> top(Ranking ranking) {
-        if (group == null && only == null) {
-            return buyers.top(ranking, end());
+        if (isUnfiltered()) {
+            return buyers.top(ranking, 0, end());
         }
-        var top = buyers.top(ranking, FILTERED_MAX);
+        var top = buyers.top(ranking, 0, FILTERED_MAX);
         var passed =
                 top.stream()
                         .gather(Gatherers.windowFixed(Paging.SIZE_MAX))
@@ -116,6 +122,10 @@ record CustomerSearch(
         return directory.matching(
                 new UserFilter(group, only, byName, limit, last, paging.countLimit()),
                 authorization);
+    }
+
+    private boolean isUnfiltered() {
+        return group == null && only == null;
     }
 
     private int end() {

@@ -112,9 +112,9 @@ public class BuyerRepository {
                 .list();
     }
 
-    /// Returns the first customers of a ranking of all buyers. It is a read model, which lags
-    /// behind [#among] by some seconds.
-    public List<CustomerId> top(Ranking ranking, int max) {
+    /// Returns a page of a ranking of all buyers. It is a read model, which lags behind [#among] by
+    /// some seconds.
+    public List<CustomerId> top(Ranking ranking, long offset, int max) {
         var key =
                 switch (ranking) {
                     case SPENT -> "spent";
@@ -125,10 +125,11 @@ public class BuyerRepository {
                         select customer_id from customer_spending as ranked
                         where test = :test
                           and not exists (select from former_customer where customer_id = ranked.customer_id)
-                        order by %s desc, customer_id limit :max
+                        order by %s desc, customer_id offset :offset limit :max
                         """
                                 .formatted(key))
                 .param("test", mode.get().test())
+                .param("offset", offset)
                 .param("max", max)
                 .query(RecordMapper.column(CustomerId.class))
                 .list();
