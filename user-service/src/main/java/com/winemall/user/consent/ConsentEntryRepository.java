@@ -1,14 +1,52 @@
 package com.winemall.user.consent;
 
+import com.winemall.contracts.CustomerId;
+import com.winemall.starter.database.jdbc.SqlTable;
+import com.winemall.user.domain.MarketingChoice;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.springframework.data.repository.Repository;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
 
 /// The history of consents, to which entries are only added.
+@Repository
+class ConsentEntryRepository {
 
-public interface ConsentEntryRepository extends Repository<ConsentEntry, UUID> {
+    private static final SqlTable<Entry> TABLE =
+            SqlTable.of("marketing_decision", "id", Entry.class);
 
-    List<ConsentEntry> findByCustomerIdOrderByNumberDesc(UUID customerId);
+    private final JdbcClient jdbc;
 
-    <S extends ConsentEntry> List<S> saveAllAndFlush(Iterable<S> entries);
+    ConsentEntryRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    void add(List<Entry> entries) {
+        TABLE.insert(jdbc, entries);
+    }
+
+    /// The database numbers the decisions, because the clocks of instances may differ.
+    List<Entry> latestFirst(CustomerId customer) {
+        return jdbc.sql(TABLE.select() + "where customer_id = :id order by number desc")
+                .param("id", customer.value())
+                .query(TABLE)
+                .list();
+    }
+
+    record Entry(
+            UUID id,
+            CustomerId customerId,
+            boolean agreed,
+            Instant decidedAt,
+            MarketingChoice.Source source) {
+
+        static Entry of(UUID id, CustomerId customer, MarketingChoice choice) {
+            return new Entry(id, customer, choice.agreed(), choice.decidedAt(), choice.source());
+        }
+
+        MarketingChoice choice() {
+            return new MarketingChoice(agreed, decidedAt, source);
+        }
+    }
 }

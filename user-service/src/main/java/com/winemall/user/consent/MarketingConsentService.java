@@ -4,6 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
+import com.winemall.user.consent.ConsentEntryRepository.Entry;
 import com.winemall.user.domain.AccountDeletedException;
 import com.winemall.user.domain.MarketingChoice;
 import com.winemall.user.domain.MarketingChoice.Source;
@@ -12,6 +13,7 @@ import com.winemall.user.domain.UserEventPublisher;
 import com.winemall.user.domain.UserRepository;
 import java.time.Clock;
 import java.util.List;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -86,14 +88,18 @@ public class MarketingConsentService {
 
     /// Adds the latest decisions of these stored users to the history.
     public void record(List<User> decided) {
-        entries.saveAllAndFlush(
-                decided.stream().map(user -> new ConsentEntry(ids.next(), user)).toList());
+        entries.add(
+                decided.stream()
+                        .map(it ->
+                                Entry.of(
+                                        ids.next(),
+                                        it.id(),
+                                        Objects.requireNonNull(it.marketing())))
+                        .toList());
     }
 
     /// Returns a user's decisions, the latest first.
     public List<MarketingChoice> history(CustomerId id) {
-        return entries.findByCustomerIdOrderByNumberDesc(id.value()).stream()
-                .map(ConsentEntry::choice)
-                .toList();
+        return entries.latestFirst(id).stream().map(Entry::choice).toList();
     }
 }

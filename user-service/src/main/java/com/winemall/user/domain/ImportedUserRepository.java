@@ -1,11 +1,15 @@
 package com.winemall.user.domain;
 
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTable.column;
 
 import com.winemall.starter.database.jdbc.QueryPlans;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlTable;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -13,9 +17,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Inserts imported accounts with one statement, in a fraction of the time that Hibernate needs.
+/// Finds and stores the accounts of an import. Statements with arrays take a fraction of the time
+/// that Hibernate needs for a parameter or an insert per row.
 @Repository
-class ImportedUserRepository {
+public class ImportedUserRepository {
 
     /// The fields that an import can set. The others have their defaults.
     private static final SqlTable<User> TABLE =
@@ -64,13 +69,39 @@ class ImportedUserRepository {
                                     stated(ConsentStatement::at))));
 
     private final JdbcClient jdbc;
+    private final UserRepository users;
 
-    ImportedUserRepository(JdbcClient jdbc) {
+    ImportedUserRepository(JdbcClient jdbc, UserRepository users) {
         this.jdbc = jdbc;
+        this.users = users;
     }
 
-    void add(List<User> users) {
-        TABLE.insert(jdbc, users);
+    /// Returns the accounts that hold these addresses or have confirmed their mailboxes. They are
+    /// locked in the order of their IDs.
+    public List<User> lock(List<EmailAddress> emails) {
+        var ids =
+                jdbc.sql(
+                                """
+                                select id from user_account
+                                where email_key = any(array(select unnest(:keys::text[])))
+                                   or confirmed_mailbox = any(array(select unnest(:mailboxes::text[])))
+                                order by id
+                                for no key update
+                                """)
+                        .param("keys", texts(emails, EmailAddress::key))
+                        .param("mailboxes", texts(emails, EmailAddress::mailbox))
+                        .query(RecordMapper.column(UUID.class))
+                        .list();
+        return ids.isEmpty() ? List.of() : users.findLockedByIdInOrderById(ids);
+    }
+
+    /// Stores the changes of accounts that [#lock] has returned.
+    public void update(Collection<User> changed) {
+        users.saveAllAndFlush(changed);
+    }
+
+    void add(List<User> added) {
+        TABLE.insert(jdbc, added);
         QueryPlans.discard(jdbc);
     }
 

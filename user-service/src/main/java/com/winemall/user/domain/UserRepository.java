@@ -48,11 +48,6 @@ public interface UserRepository extends Repository<User, UUID> {
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     List<User> findLockedByEmailKeyOrSharedEmailKeyOrderById(String key, String sameKey);
 
-    /// Locks the rows like [#findLockedById], in the order of their ids.
-    @Lock(LockModeType.PESSIMISTIC_WRITE)
-    List<User> findLockedByEmailKeyInOrConfirmedMailboxInOrderById(
-            Collection<String> keys, Collection<String> mailboxes);
-
     /// Locks the row like [#findLockedById].
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     Optional<User> findLockedByUnsubscribeToken(String token);

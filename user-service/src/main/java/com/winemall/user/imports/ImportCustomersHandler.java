@@ -7,11 +7,11 @@ import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.EmailTakenException;
 import com.winemall.user.domain.FormerMailboxRepository;
+import com.winemall.user.domain.ImportedUserRepository;
 import com.winemall.user.domain.NewUser;
 import com.winemall.user.domain.RegisterUsersHandler;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserEventPublisher;
-import com.winemall.user.domain.UserRepository;
 import com.winemall.user.group.CustomerGroupService;
 import com.winemall.user.password.PasswordHasher;
 import java.time.Clock;
@@ -37,7 +37,7 @@ class ImportCustomersHandler {
     private static final int ROWS_PER_BATCH = 500;
     private static final int NAME_LENGTH_MAX = 100;
 
-    private final UserRepository users;
+    private final ImportedUserRepository users;
     private final RegisterUsersHandler registerUsers;
     private final CustomerGroupService groups;
     private final MarketingConsentService consents;
@@ -48,7 +48,7 @@ class ImportCustomersHandler {
     private final Clock clock;
 
     ImportCustomersHandler(
-            UserRepository users,
+            ImportedUserRepository users,
             RegisterUsersHandler registerUsers,
             CustomerGroupService groups,
             MarketingConsentService consents,
@@ -117,11 +117,7 @@ class ImportCustomersHandler {
         Batch(List<CustomerRow> rows, Options options) {
             this.options = options;
             var emails = rows.stream().map(CustomerRow::email).toList();
-            var found =
-                    users.findLockedByEmailKeyInOrConfirmedMailboxInOrderById(
-                            emails.stream().map(EmailAddress::key).toList(),
-                            emails.stream().map(EmailAddress::mailbox).toList());
-            for (var user : found) {
+            for (var user : users.lock(emails)) {
                 var email = new EmailAddress(user.email());
                 existing.put(email.key(), user);
                 if (user.emailConfirmed()) {
@@ -213,7 +209,7 @@ class ImportCustomersHandler {
 
         void store() {
             registerUsers.addImported(added);
-            users.saveAllAndFlush(changed);
+            users.update(changed);
             events.publishChanges(List.copyOf(changed));
             consents.record(List.copyOf(decided));
         }
