@@ -87,8 +87,12 @@ public record WrittenName(
             hasAnyOf(Stream.of("CASE", "SOME_CASE", "CASE_ENDING"))
                     .or(Pattern.compile("\\d[xX+]\\d").asPredicate());
 
-    /// Each of the [#FORMS] has a digit.
-    private static final Predicate<String> MAY_HAVE_FORM = Pattern.compile("\\d").asPredicate();
+    /// Each of the [#FORMS] has a number of one or two digits, or a digit next to a unit.
+    private static final Predicate<String> MAY_HAVE_FORM =
+            Pattern.compile(
+                            "(?iu)(?<!\\d)\\d\\d?(?!\\d)|\\d[ -]?(?:%1$s)|(?:%1$s)\\.? ?\\.?\\d"
+                                    .formatted(SizeUnit.anyName()))
+                    .asPredicate();
 
     /// Earlier years are nearly always part of a brand, such as 1865.
     private static final Pattern VINTAGE =
