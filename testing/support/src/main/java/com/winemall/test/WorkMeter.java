@@ -3,6 +3,7 @@ package com.winemall.test;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -21,7 +22,7 @@ public final class WorkMeter {
             jdbc.sql("create extension if not exists pg_stat_statements").update();
             jdbc.sql("alter system set pg_stat_statements.track = top").update();
             jdbc.sql("select pg_reload_conf(), pg_stat_statements_reset()").query().singleRow();
-            var sessions = cpuMillisBySession(jdbc);
+            var postgres = postgresCpuMillisFromNow(jdbc);
             long cpu = cpuMillis(ProcessHandle.current());
             long start = System.nanoTime();
 
@@ -32,12 +33,20 @@ public final class WorkMeter {
                     name,
                     Duration.ofNanos(System.nanoTime() - start).toMillis(),
                     cpuMillis(ProcessHandle.current()) - cpu,
-                    cpuMillisBySession(jdbc).entrySet().stream()
-                            .mapToLong(it -> it.getValue() - sessions.getOrDefault(it.getKey(), 0L))
-                            .sum(),
+                    postgres.getAsLong(),
                     statements(jdbc));
             return result;
         }
+    }
+
+    /// Returns a stopwatch for the CPU time of PostgreSQL. It misses the sessions and parallel
+    /// workers that end before it is read.
+    public static LongSupplier postgresCpuMillisFromNow(JdbcClient jdbc) {
+        var before = cpuMillisBySession(jdbc);
+        return () ->
+                cpuMillisBySession(jdbc).entrySet().stream()
+                        .mapToLong(it -> it.getValue() - before.getOrDefault(it.getKey(), 0L))
+                        .sum();
     }
 
     private static String statements(JdbcClient jdbc) {

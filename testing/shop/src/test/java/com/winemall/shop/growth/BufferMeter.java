@@ -1,6 +1,8 @@
 package com.winemall.shop.growth;
 
 import com.winemall.test.Backends;
+import com.winemall.test.WorkMeter;
+import java.util.function.LongSupplier;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
@@ -24,7 +26,7 @@ final class BufferMeter implements AutoCloseable {
         work.run();
         return jdbc.sql(
                         """
-                        select sum(buffers),
+                        select sum(buffers), sum(calls),
                                array_to_string((array_agg(format('[%s in %s calls, %s ms] %s', buffers, calls, ms, query)
                                                           order by buffers desc))[:5], ' ')
                         from (select shared_blks_hit + shared_blks_read as buffers, calls, query,
@@ -34,9 +36,16 @@ final class BufferMeter implements AutoCloseable {
                         having count(*) > 0
                         """)
                 .query((row, _) ->
-                        new Reading(row.getLong(1), row.getString(2).replaceAll("\\s+", " ")))
+                        new Reading(
+                                row.getLong(1),
+                                row.getLong(2),
+                                row.getString(3).replaceAll("\\s+", " ")))
                 .optional()
-                .orElse(new Reading(0, ""));
+                .orElse(new Reading(0, 0, ""));
+    }
+
+    LongSupplier postgresCpuMillisFromNow() {
+        return WorkMeter.postgresCpuMillisFromNow(jdbc);
     }
 
     @Override
@@ -45,5 +54,5 @@ final class BufferMeter implements AutoCloseable {
     }
 
     /// @param sql the five statements that read the most
-    record Reading(long buffers, String sql) {}
+    record Reading(long buffers, long statements, String sql) {}
 }

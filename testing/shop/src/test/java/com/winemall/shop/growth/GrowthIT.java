@@ -80,11 +80,7 @@ class GrowthIT {
         try (var meter = new BufferMeter();
                 var jobs = new Jobs(shop)) {
             for (int orders : List.of(ORDERS / 10, ORDERS)) {
-                history.growTo(orders);
-                history.vacuum();
-                jobs.catchUp();
-                history.vacuum();
-                history.resetAuditCheckpoint();
+                history.growTo(orders, jobs);
                 var reading = measure(shop, requests, meter);
                 jobs.byName().forEach((name, job) -> reading.put(name, meter.measure(job)));
                 readings.add(reading);

@@ -4,12 +4,14 @@ import static java.util.stream.Collectors.joining;
 
 import com.winemall.shop.Order;
 import com.winemall.shop.Shop;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -90,22 +92,58 @@ final class OrderHistory {
         return originals;
     }
 
-    void growTo(int size) {
+    /// Adds orders, and lets the jobs catch up with them.
+    void growTo(int size, Jobs jobs) {
+        long start = System.nanoTime();
         target = size;
-        List<Runnable> parts = List.of(this::addOrders, this::addEmails, this::addOthers);
-        parts.parallelStream().forEach(Runnable::run);
+        List<Runnable> parts =
+                List.of(
+                        () -> withoutGinIndexes("order-service", this::addOrders),
+                        () -> withoutGinIndexes("user-service", this::addUsers),
+                        this::addEmails,
+                        this::addStock,
+                        this::addSagas,
+                        this::addCoupons);
+        parts.stream()
+                .map(it -> CompletableFuture.runAsync(it, Thread::startVirtualThread))
+                .toList()
+                .forEach(CompletableFuture::join);
         stored = size;
+        vacuum();
+        long copied = System.nanoTime();
+        jobs.catchUp();
+        vacuum();
+        resetAuditCheckpoint();
+        System.out.printf(
+                "%d orders: copied in %d s, and caught up in %d s%n",
+                size,
+                Duration.ofNanos(copied - start).toSeconds(),
+                Duration.ofNanos(System.nanoTime() - copied).toSeconds());
     }
 
     /// Makes the next incremental audit check the originals, however long the test has run. It
     /// deletes the findings about the copies, which it would recheck in full.
-    void resetAuditCheckpoint() {
+    private void resetAuditCheckpoint() {
         execute("order-orchestrator", "delete from audit_finding");
         execute("order-orchestrator", "update shop_audit set checked_until = '%s'".formatted(end));
     }
 
-    void vacuum() {
+    private void vacuum() {
         shop.services().keySet().parallelStream().forEach(it -> execute(it, "vacuum analyze"));
+    }
+
+    /// Building a search index again is faster than adding to it row by row.
+    private void withoutGinIndexes(String service, Runnable inserts) {
+        var indexes =
+                JdbcClient.create(database(service))
+                        .sql(
+                                "select indexname::text, indexdef from pg_indexes where indexdef like '% USING gin %'")
+                        .query(RecordMapper.toMap(String.class, String.class));
+        indexes.keySet().forEach(it -> execute(service, "drop index " + it));
+        inserts.run();
+        // Otherwise PostgreSQL 18 plans the body of an indexed SQL function for each row.
+        indexes.values()
+                .forEach(it -> execute(service, "set plan_cache_mode = force_generic_plan; " + it));
     }
 
     private void addOrders() {
@@ -257,16 +295,13 @@ final class OrderHistory {
                 Map.of("id", ROW_ID, "sent_text", "null"));
     }
 
-    private void addOthers() {
+    private void addUsers() {
         copy(
                 "user-service",
                 "user_account",
                 hasId(customer),
                 EACH_CUSTOMER,
                 Map.of("email", EMAIL, "name", NAME, "confirmed_mailbox", EMAIL));
-        addStock();
-        addSagas();
-        addCoupons();
     }
 
     private void addStock() {

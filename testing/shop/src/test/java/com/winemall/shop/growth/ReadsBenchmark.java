@@ -19,17 +19,22 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Times each GET operation of the OpenAPI document with 10,000 orders, 5,000 customers and 500
 /// wines, and with ten times as many. It prints the slowest requests, and those that grow faster
 /// than their result. `target/growth-reports/timings.txt` lists all, with their heaviest
-/// statements.
+/// statements. `-Dwinemall.growth.only` is a regular expression that chooses requests.
 @ShopTest
 class ReadsBenchmark {
 
     private static final int ORDERS = Integer.getInteger("winemall.growth.orders", 100_000);
+
+    private static final Predicate<String> IS_CHOSEN =
+            Pattern.compile(System.getProperty("winemall.growth.only", "")).asPredicate();
 
     /// At the default size, one order every five minutes.
     private static final Duration HISTORY = Duration.ofMinutes(5 * 100_000L);
@@ -52,14 +57,12 @@ class ReadsBenchmark {
         try (var timer = new RequestTimer(shop);
                 var jobs = new Jobs(shop)) {
             for (int orders : List.of(ORDERS / 10, ORDERS)) {
-                history.growTo(orders);
-                history.vacuum();
-                jobs.catchUp();
-                history.vacuum();
-                history.resetAuditCheckpoint();
+                history.growTo(orders, jobs);
                 Map<String, Timing> timings = new LinkedHashMap<>();
                 for (var request : requests(shop, lookups)) {
-                    timings.put(request.name(), timer.time(request));
+                    var timing = timer.time(request);
+                    System.out.printf("%d ms %s%n", timing.millis(), request.name());
+                    timings.put(request.name(), timing);
                 }
                 sizes.add(timings);
             }
@@ -75,6 +78,7 @@ class ReadsBenchmark {
                         .sorted(comparingLong(it -> -it.large().millis()))
                         .toList();
         report(rows);
+        assertThat(rows).isNotEmpty();
         assertThat(rows).filteredOn(it -> it.large().status() >= 500).isEmpty();
     }
 
@@ -103,6 +107,7 @@ class ReadsBenchmark {
                 .flatMap(it -> it)
                 .sorted(comparingLong(it -> it.name().matches("/api/audit(\\?.*)?") ? 1 : 0))
                 .filter(it -> !it.name().equals("/api/audit?onlyChanges=false"))
+                .filter(it -> IS_CHOSEN.test(it.name()))
                 .toList();
     }
 
@@ -147,14 +152,20 @@ class ReadsBenchmark {
         rows.stream().filter(Row::outgrowsResult).forEach(System.out::println);
         Files.write(
                 Files.createDirectories(Path.of("target/growth-reports")).resolve("timings.txt"),
-                rows.stream().map(it -> it + "\n    " + it.large().sql()).toList());
+                rows.stream().map(it -> it + "\n    " + it.large().database().sql()).toList());
     }
 
     private record Row(String name, Timing small, Timing large) {
 
         static final String HEADER =
-                "%15s %15s %19s %19s  status, request"
-                        .formatted("elapsed ms", "JVM CPU ms", "buffers", "bytes");
+                "%15s %15s %15s %15s %19s %19s  status, request"
+                        .formatted(
+                                "elapsed ms",
+                                "JVM CPU ms",
+                                "database CPU ms",
+                                "statements",
+                                "buffers",
+                                "bytes");
 
         /// Whether the CPU time or the buffers grow more than twice as fast as the response.
         boolean outgrowsResult() {
@@ -165,12 +176,16 @@ class ReadsBenchmark {
 
         @Override
         public String toString() {
-            return "%6d → %6d %6d → %6d %8d → %8d %8d → %8d  %d %s"
+            return "%6d → %6d %6d → %6d %6d → %6d %6d → %6d %8d → %8d %8d → %8d  %d %s"
                     .formatted(
                             small.millis(),
                             large.millis(),
                             small.cpuMillis(),
                             large.cpuMillis(),
+                            small.postgresCpuMillis(),
+                            large.postgresCpuMillis(),
+                            small.database().statements(),
+                            large.database().statements(),
                             small.buffers(),
                             large.buffers(),
                             small.bytes(),

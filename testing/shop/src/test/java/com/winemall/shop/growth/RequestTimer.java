@@ -12,9 +12,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
-/// Measures a request through the gateway. The CPU time is that of this JVM, which runs all
-/// services and Kafka. The buffers stand for the work of PostgreSQL. Both depend less on a busy
-/// machine than the elapsed time does.
+/// Measures a request through the gateway. The JVM runs all services and Kafka. Its CPU time and
+/// the counts of PostgreSQL depend less on a busy machine than the elapsed time does.
 final class RequestTimer implements AutoCloseable {
 
     /// A request in this range is sent three times, because loading its classes may have been most
@@ -51,15 +50,16 @@ final class RequestTimer implements AutoCloseable {
                         .build();
         shop.caches().refreshGateway();
         var sent = new AtomicReference<Exchange>();
+        var postgres = meter.postgresCpuMillisFromNow();
         var reading = meter.measure(() -> sent.set(send(get)));
         var exchange = sent.get();
         return new Timing(
                 exchange.response().statusCode(),
                 exchange.elapsed().toMillis(),
                 exchange.cpu().toMillis(),
-                reading.buffers(),
-                exchange.response().body().length,
-                reading.sql());
+                postgres.getAsLong(),
+                reading,
+                exchange.response().body().length);
     }
 
     private Exchange send(HttpRequest request) {
@@ -89,8 +89,18 @@ final class RequestTimer implements AutoCloseable {
         }
     }
 
-    /// @param sql see [BufferMeter.Reading]
-    record Timing(int status, long millis, long cpuMillis, long buffers, long bytes, String sql) {}
+    record Timing(
+            int status,
+            long millis,
+            long cpuMillis,
+            long postgresCpuMillis,
+            BufferMeter.Reading database,
+            long bytes) {
+
+        long buffers() {
+            return database.buffers();
+        }
+    }
 
     private record Exchange(HttpResponse<byte[]> response, Duration elapsed, Duration cpu) {}
 }
