@@ -7,6 +7,7 @@ import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.firstcome.admission.AccountDeletionJob;
 import com.winemall.starter.database.PersonalDataEraser;
 import com.winemall.starter.messaging.BatchListener;
+import com.winemall.starter.messaging.PollMode;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -21,6 +22,12 @@ class AccountDeletionListener extends BatchListener<UserEvent> {
         super(Topics.USER_EVENTS, "waitlists");
         this.deletions = deletions;
         this.eraser = eraser;
+    }
+
+    /// Every guest is an event of this topic, and hardly any concerns this listener.
+    @Override
+    public PollMode pollMode() {
+        return PollMode.BACKGROUND;
     }
 
     @Override

@@ -26,7 +26,8 @@ import org.springframework.transaction.support.TransactionOperations;
 public class CheckoutGroupCommitter implements CommitOwner {
 
     private static final int BATCH_MAX = 200;
-    private static final Linger LINGER = new Linger(Duration.ofMillis(5), Duration.ofMillis(100));
+    private static final Linger LINGER =
+            new Linger(Duration.ofMillis(5), Duration.ofMillis(100), 2);
     private static final int QUEUE_MAX = 5_000;
 
     private final OrderChangeService orderChanges;

@@ -9,7 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 /// @param response the response to store for retries, if the request has an idempotency key
 /// @param network the client's network if the customer is unconfirmed, and so shares its limits
-public record PlaceOrder(Order order, @Nullable StoredResponse response, @Nullable String network) {
+/// @param mailboxHash the keyed hash of the mailbox if the customer is unconfirmed
+public record PlaceOrder(
+        Order order,
+        @Nullable StoredResponse response,
+        @Nullable String network,
+        @Nullable String mailboxHash) {
 
     public sealed interface Outcome {
 

@@ -72,6 +72,13 @@ class ProofOfWorkService implements RetentionPolicyProvider {
     ///
     /// @throws ProblemException `PROOF_REQUIRED` if the challenge has been spent before
     void spend(Solution solution) {
+        if (!trySpend(solution)) {
+            throw proofRequired(solution.email());
+        }
+    }
+
+    /// Like [#spend], but returns false instead of throwing.
+    boolean trySpend(Solution solution) {
         int added =
                 jdbc.sql(
                                 """
@@ -82,9 +89,7 @@ class ProofOfWorkService implements RetentionPolicyProvider {
                         .param("challenge", solution.challenge())
                         .param("now", utc(clock.instant()))
                         .update();
-        if (added == 0) {
-            throw proofRequired(solution.email());
-        }
+        return added == 1;
     }
 
     @Override
@@ -93,7 +98,7 @@ class ProofOfWorkService implements RetentionPolicyProvider {
                 RetentionPolicy.forTable("spent_challenge", "spent_at < :before", SPENT_RETENTION));
     }
 
-    private ProblemException proofRequired(EmailAddress email) {
+    ProblemException proofRequired(EmailAddress email) {
         return new ProblemException(
                 UserProblem.PROOF_REQUIRED,
                 "Solve the challenge, and retry the request with the solution as proof",

@@ -15,7 +15,7 @@ import com.winemall.user.password.PasswordHasher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Adds a guest, or a user who signs up with a login link. The age is checked as for all others.
+/// Adds a user who signs up with a login link. The age is checked as for all others.
 @Component
 @Transactional
 public class SignUpWithoutPasswordHandler {
@@ -43,13 +43,6 @@ public class SignUpWithoutPasswordHandler {
         this.proofs = proofs;
         this.users = users;
         this.claimAccount = claimAccount;
-    }
-
-    /// Always adds a new guest, even if an account or another guest has the address.
-    public User handle(GuestSignUp guest) {
-        var email = new EmailAddress(guest.email());
-        proofs.require(email, guest.proof()).ifPresent(proofs::spend);
-        return registerUsers.addGuest(newUser(email, guest.name(), guest.locale()));
     }
 
     /// Creates the account for an address that a login link has proved. A subscriber keeps their

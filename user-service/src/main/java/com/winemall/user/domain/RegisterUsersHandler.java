@@ -62,21 +62,26 @@ public class RegisterUsersHandler {
                 || users.findFirstBySharedEmailKeyAndPasswordHashOrderById(key, hash).isPresent()) {
             throw new EmailTakenException();
         }
-        return store(user);
+        store(List.of(user));
+        return user;
     }
 
-    /// Adds a guest. It takes no lock and looks nothing up, so neither its result nor its duration
-    /// shows whether the address is known.
-    public User addGuest(NewUser newUser) {
+    /// Returns a guest, which is not stored until it is [added][#addGuests].
+    public User guest(NewUser newUser) {
         var user = new User(ids.next(), newUser, clock.instant());
         user.becomeGuest(newUser.passwordHash());
-        return store(user);
+        return user;
     }
 
-    private User store(User user) {
-        users.saveAndFlush(user);
-        events.publishRegistrations(List.of(user));
-        return user;
+    /// Takes no lock and looks nothing up, so neither the result nor the duration shows whether an
+    /// address is known.
+    public void addGuests(List<User> guests) {
+        store(guests);
+    }
+
+    private void store(List<User> added) {
+        users.saveAllAndFlush(added);
+        events.publishRegistrations(added);
     }
 
     /// Adds an account without a credential for an address whose owner has subscribed.

@@ -9,6 +9,7 @@ import com.winemall.starter.web.idempotency.SafeToRepeat;
 import com.winemall.starter.web.input.ValidEmailAddress;
 import com.winemall.user.UserProblem;
 import com.winemall.user.account.GuestSignUp;
+import com.winemall.user.account.GuestSignUpHandler;
 import com.winemall.user.account.LinkSignUp;
 import com.winemall.user.account.SignUpWithoutPasswordHandler;
 import com.winemall.user.domain.EmailAddress;
@@ -25,6 +26,7 @@ import jakarta.validation.constraints.NotNull;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -37,6 +39,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class GuestController {
 
+    private final GuestSignUpHandler guests;
     private final SignUpWithoutPasswordHandler signUp;
     private final LoginLinkHandler links;
     private final LoginHandler logins;
@@ -44,11 +47,13 @@ class GuestController {
     private final TransactionOperations transaction;
 
     GuestController(
+            GuestSignUpHandler guests,
             SignUpWithoutPasswordHandler signUp,
             LoginLinkHandler links,
             LoginHandler logins,
             SessionCookieService cookies,
             TransactionOperations transaction) {
+        this.guests = guests;
         this.signUp = signUp;
         this.links = links;
         this.logins = logins;
@@ -73,9 +78,8 @@ class GuestController {
             @Valid @RequestBody GuestSignUp body,
             HttpServletRequest request,
             HttpServletResponse response) {
-        var tokens =
-                transaction.execute(_ -> logins.loginWith("guest sign-up", signUp.handle(body)));
-        cookies.logIn(request, response, tokens);
+        var guest = guests.handle(body, request.getHeader(HttpHeaders.USER_AGENT));
+        cookies.logIn(request, response, logins.loginOf(guest));
     }
 
     @Operation(

@@ -3,6 +3,7 @@ package com.winemall.user.login;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
+import com.winemall.user.account.GuestSignUpHandler.Guest;
 import com.winemall.user.authentication.PasswordVerifier;
 import com.winemall.user.authentication.VerifiedPassword;
 import com.winemall.user.domain.AccountBlockedException;
@@ -72,8 +73,15 @@ class LoginHandler {
         return tokens(user, open(AccountBlockedException.check(user), null, method));
     }
 
+    TokenPair loginOf(Guest guest) {
+        return tokens(guest.user(), logged(guest.user(), guest.session(), "guest sign-up"));
+    }
+
     private Session open(User user, @Nullable String provider, String method) {
-        var session = sessions.open(user.id(), provider);
+        return logged(user, sessions.open(user.id(), provider), method);
+    }
+
+    private static Session logged(User user, Session session, String method) {
         SecurityLog.about(user.id())
                 .addKeyValue("loginId", session.id())
                 .addKeyValue("role", user.role())

@@ -75,28 +75,47 @@ public class SessionRepository implements RetentionPolicyProvider {
         this.clock = clock;
     }
 
-    /// Starts a login.
+    /// Starts a login for the current request.
     ///
     /// @param provider the provider ID; null for a login with a password or a passkey
     @Transactional(propagation = Propagation.MANDATORY)
     public Session open(CustomerId customerId, @Nullable String provider) {
-        var loginId = ids.next();
+        return open(List.of(new NewLogin(customerId, provider, userAgent()))).getFirst();
+    }
+
+    /// Starts logins with one statement.
+    ///
+    /// @return one session for each login
+    @Transactional(propagation = Propagation.MANDATORY)
+    public List<Session> open(List<NewLogin> logins) {
         var now = clock.instant();
+        var sessions =
+                logins.stream()
+                        .map(it ->
+                                new Session(
+                                        ids.next(), now, now, it.provider(), RandomToken.next()))
+                        .toList();
         jdbc.sql(
                         """
-                        insert into refresh_family (id, customer_id, provider, created_at, user_agent)
-                        values (:id, :customer, :provider, :now, left(:userAgent, :userAgentMax))
+                        with family as (
+                            insert into refresh_family (id, customer_id, provider, created_at, user_agent)
+                            select id, customer_id, provider, :now, left(user_agent, :userAgentMax)
+                            from unnest(:ids::uuid[], :customers::uuid[], :providers::text[], :userAgents::text[])
+                                 login (id, customer_id, provider, user_agent))
+                        insert into refresh_token (token_hash, family_id, issued_at, expires_at)
+                        select token_hash, family_id, :now, :expiresAt
+                        from unnest(:hashes::bytea[], :ids::uuid[]) token (token_hash, family_id)
                         """)
-                .param("userAgent", userAgent())
+                .param("ids", SqlArrays.texts(sessions, Session::id))
+                .param("customers", SqlArrays.texts(logins, NewLogin::customerId))
+                .param("providers", SqlArrays.texts(logins, NewLogin::provider))
+                .param("userAgents", SqlArrays.texts(logins, NewLogin::userAgent))
                 .param("userAgentMax", USER_AGENT_MAX)
-                .param("id", loginId)
-                .param("provider", provider)
-                .param("customer", customerId.value())
+                .param("hashes", SqlArrays.bytes(sessions, it -> hashOf(it.refreshToken())))
                 .param("now", utc(now))
+                .param("expiresAt", utc(now.plus(TOKEN_LIFETIME)))
                 .update();
-        var token = RandomToken.next();
-        addToken(loginId, token, now);
-        return new Session(loginId, now, now, provider, token);
+        return sessions;
     }
 
     private static @Nullable String userAgent() {
@@ -380,19 +399,6 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
     private Secret successorOf(Secret token) {
         var bytes = secret.hmac(ServiceSecret.Purpose.REFRESH_TOKENS, token.value());
         return new Secret(Base64.getUrlEncoder().withoutPadding().encodeToString(bytes));
-    }
-
-    private void addToken(UUID loginId, Secret token, Instant now) {
-        jdbc.sql(
-                        """
-                        insert into refresh_token (token_hash, family_id, issued_at, expires_at)
-                        values (:hash, :family, :now, :expiresAt)
-                        """)
-                .param("hash", hashOf(token))
-                .param("family", loginId)
-                .param("now", utc(now))
-                .param("expiresAt", utc(now.plus(TOKEN_LIFETIME)))
-                .update();
     }
 
     /// A request to refresh a login.

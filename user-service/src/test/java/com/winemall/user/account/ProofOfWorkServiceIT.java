@@ -73,13 +73,14 @@ class ProofOfWorkServiceIT {
     }
 
     @Test
-    void a_guest_needs_a_solution_too() throws Exception {
+    void a_guest_needs_an_unspent_solution_too() throws Exception {
         var guest = new HashMap<>(Map.of("email", email, "name", "Guest", "locale", "en"));
         assertThat(api.post("/api/session/guest", guest).outcome()).isEqualTo("403 PROOF_REQUIRED");
 
         guest.put("proof", Base64.getEncoder().encodeToString(solve().toString().getBytes(UTF_8)));
 
         assertThat(api.post("/api/session/guest", guest).outcome()).isEqualTo("204");
+        assertThat(api.post("/api/session/guest", guest).outcome()).isEqualTo("403 PROOF_REQUIRED");
     }
 
     private ObjectNode solve() throws Exception {

@@ -14,6 +14,7 @@ import com.winemall.user.UserServiceTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,27 @@ class GuestIT {
                 .contains("\"emailConfirmed\":false", "\"adult\":false", "\"guest\":true");
         assertThat(events.requests(owner.me().text("id"))).isEmpty();
         assertThat(api.profileOf(email).isMissingNode()).isTrue();
+    }
+
+    @Test
+    void guests_who_share_a_commit_each_get_their_own_login() {
+        var guests = Stream.generate(Api::anAddress).limit(20).toList();
+
+        var profiles =
+                guests.stream()
+                        .gather(
+                                Gatherers.mapConcurrent(
+                                        guests.size(),
+                                        address -> {
+                                            var browser = new Browser(api);
+                                            browser.signUpAsGuest(address);
+                                            assertThat(browser.refresh().outcome())
+                                                    .isEqualTo("204");
+                                            return browser.me().text("email");
+                                        }))
+                        .toList();
+
+        assertThat(profiles).isEqualTo(guests);
     }
 
     @ParameterizedTest

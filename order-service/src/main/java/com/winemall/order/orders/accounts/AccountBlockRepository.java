@@ -6,6 +6,7 @@ import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.order.orders.placement.BlockedMailboxLookup;
 import java.util.List;
+import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -27,11 +28,16 @@ class AccountBlockRepository implements BlockedMailboxLookup {
     }
 
     @Override
-    public boolean isMailboxBlocked(String mailboxHash) {
-        return jdbc.sql("select exists (select from account_block where mailbox_hash = ?)")
-                .param(mailboxHash)
-                .query(Boolean.class)
-                .single();
+    public Set<String> blockedAmong(List<String> mailboxHashes) {
+        if (mailboxHashes.isEmpty()) {
+            return Set.of();
+        }
+        return Set.copyOf(
+                jdbc.sql(
+                                "select mailbox_hash from account_block where mailbox_hash = any((select :hashes::text[])::text[])")
+                        .param("hashes", texts(mailboxHashes, hash -> hash))
+                        .query((row, _) -> row.getString(1))
+                        .list());
     }
 
     /// A deleted account keeps no mailbox hash, and so blocks no mailbox.

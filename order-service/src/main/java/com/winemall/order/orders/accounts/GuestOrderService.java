@@ -95,7 +95,7 @@ class GuestOrderService {
 
     /// Call it in the transaction of the event's poll.
     void emailCorrected(UserEvent.GuestEmailCorrected correction) {
-        boolean isBlocked = blocks.isMailboxBlocked(correction.mailboxHash());
+        boolean isBlocked = !blocks.blockedAmong(List.of(correction.mailboxHash())).isEmpty();
         changeOrdersOf(
                 correction.customerId(),
                 it -> {

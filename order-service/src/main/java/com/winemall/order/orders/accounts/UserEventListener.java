@@ -7,6 +7,7 @@ import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.contracts.user.UserEvent.GuestEmailCorrected;
 import com.winemall.starter.messaging.BatchListener;
+import com.winemall.starter.messaging.PollMode;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -30,6 +31,12 @@ class UserEventListener extends BatchListener<UserEvent> {
         this.blocks = blocks;
         this.formerCustomers = formerCustomers;
         this.guestOrders = guestOrders;
+    }
+
+    /// Every guest is an event of this topic, and hardly any concerns this listener.
+    @Override
+    public PollMode pollMode() {
+        return PollMode.BACKGROUND;
     }
 
     @Override

@@ -22,18 +22,13 @@ class NewOrderService {
     private final IdempotencyService idempotency;
     private final DataLossGate dataLossGate;
 
-    private final BlockedMailboxLookup blocks;
-
     NewOrderService(
             PlaceOrderHandler placeOrderHandler,
             IdempotencyService idempotency,
-            DataLossGate dataLossGate,
-            BlockedMailboxLookup blocks) {
+            DataLossGate dataLossGate) {
         this.placeOrderHandler = placeOrderHandler;
         this.idempotency = idempotency;
         this.dataLossGate = dataLossGate;
-
-        this.blocks = blocks;
     }
 
     /// Places the order, unless a request with the same idempotency key has placed one.
@@ -54,16 +49,14 @@ class NewOrderService {
         }
         var network =
                 caller.emailConfirmed() || caller.isStaff() ? null : ClientNetwork.of(request);
-        var mailboxHash = caller.mailboxHash();
-        if (network != null && mailboxHash != null && blocks.isMailboxBlocked(mailboxHash)) {
-            order.holdForBlockedMailboxFromStart();
-        }
+        var mailboxHash = network == null ? null : caller.mailboxHash();
         var key = idempotency.keyOf(caller, request);
         var response =
                 key == null
                         ? null
                         : idempotency.stored(key, idempotency.fingerprint(request, body), accepted);
-        return switch (placeOrderHandler.handle(new PlaceOrder(order, response, network))) {
+        return switch (placeOrderHandler.handle(
+                new PlaceOrder(order, response, network, mailboxHash))) {
             case PlaceOrder.Outcome.Placed _ -> null;
             case PlaceOrder.Outcome.Replayed(var stored) ->
                     idempotency.replay(stored, idempotency.fingerprint(request, body));

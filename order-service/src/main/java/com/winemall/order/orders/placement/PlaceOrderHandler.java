@@ -41,9 +41,10 @@ public class PlaceOrderHandler implements CommitOwner {
 
     private static final int BATCH_MAX = 200;
 
-    /// How long a batch lingers for more orders. Larger batches fill Kafka polls, so downstream
-    /// services can batch too.
-    private static final Linger LINGER = new Linger(Duration.ofMillis(20), Duration.ofMillis(300));
+    /// How long a batch lingers for more orders. The orders of a batch stay together in every later
+    /// step, so the pause saves the fixed cost of a dozen commits, and not only of this one.
+    private static final Linger LINGER =
+            new Linger(Duration.ofMillis(20), Duration.ofMillis(400), 25);
 
     private static final int QUEUE_MAX = 5_000;
 
@@ -55,6 +56,7 @@ public class PlaceOrderHandler implements CommitOwner {
     private final Set<IdempotencyKey> keysInFlight = ConcurrentHashMap.newKeySet();
     private final HolidayCache holidays;
     private final NetworkLimitPolicy networkLimits;
+    private final BlockedMailboxLookup blocks;
 
     PlaceOrderHandler(
             OrderChangeService orderChanges,
@@ -62,7 +64,8 @@ public class PlaceOrderHandler implements CommitOwner {
             OrderLimitPolicy limits,
             TransactionOperations transaction,
             HolidayCache holidays,
-            NetworkLimitPolicy networkLimits) {
+            NetworkLimitPolicy networkLimits,
+            BlockedMailboxLookup blocks) {
         this.holidays = holidays;
         this.orderChanges = orderChanges;
         this.idempotencyKeyRepository = idempotencyKeyRepository;
@@ -72,6 +75,7 @@ public class PlaceOrderHandler implements CommitOwner {
                 new GroupCommit<>(
                         "place-orders", transaction, this::placeAll, BATCH_MAX, LINGER, QUEUE_MAX);
         this.networkLimits = networkLimits;
+        this.blocks = blocks;
     }
 
     /// Places an order, blocking until its batch commits. A retry with the same idempotency key
@@ -107,6 +111,7 @@ public class PlaceOrderHandler implements CommitOwner {
     }
 
     private List<Outcome> placeAll(List<PlaceOrder> commands) {
+        holdForBlockedMailboxes(commands);
         var newKeys =
                 idempotencyKeyRepository.addNew(
                         commands.stream()
@@ -136,6 +141,21 @@ public class PlaceOrderHandler implements CommitOwner {
         idempotencyKeyRepository.remove(unused);
         orderChanges.insertWithOutboxEvents(placed);
         return outcomes;
+    }
+
+    private void holdForBlockedMailboxes(List<PlaceOrder> commands) {
+        var blocked =
+                blocks.blockedAmong(
+                        commands.stream()
+                                .map(PlaceOrder::mailboxHash)
+                                .filter(Objects::nonNull)
+                                .toList());
+        commands.stream()
+                .filter(it -> it.mailboxHash() != null && blocked.contains(it.mailboxHash()))
+                .map(PlaceOrder::order)
+                // An order comes here again if its first commit has failed.
+                .filter(order -> !order.holds().heldForBlockedMailbox())
+                .forEach(Order::holdForBlockedMailboxFromStart);
     }
 
     private Map<OrderId, Outcome> checkLimits(List<PlaceOrder> commands) {

@@ -31,7 +31,8 @@ import org.springframework.transaction.support.TransactionOperations;
 public class TakeSharesHandler implements CommitOwner {
 
     private static final int REQUESTS_PER_COMMIT_MAX = 200;
-    private static final Linger LINGER = new Linger(Duration.ofMillis(1), Duration.ofMillis(100));
+    private static final Linger LINGER =
+            new Linger(Duration.ofMillis(1), Duration.ofMillis(100), 2);
     private static final int QUEUE_MAX = 5_000;
 
     private final SaleChangeService saleChanges;
