@@ -140,6 +140,14 @@
                 <bundle entry="storefront" laterStyles="text"/>
                 <bundle entry="console"/>
                 <bundle entry="payment"/>
+                <exec dir="src/main/web" executable="${esbuild}" failonerror="true">
+                  <arg line="waitlist=waitlist/index.ts --entry-names=[name]-[hash]"/>
+                  <arg line="--bundle --format=esm --target=es2022 --minify --charset=utf8 --log-level=warning"/>
+                  <arg value="${preact}"/>
+                  <arg value="--banner:js=/*! See licenses.txt */"/>
+                  <arg value="--outdir=${bundle}/assets"/>
+                  <arg value="--metafile=${bundle}/waitlist.json"/>
+                </exec>
                 <!-- The local mall serves this page from the build directory, so it is never shipped. -->
                 <exec dir="src/main/web" executable="${esbuild}" failonerror="true">
                   <arg line="faults=faults/index.tsx index=faults/index.html --loader:.html=copy"/>

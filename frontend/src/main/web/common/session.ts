@@ -2,7 +2,6 @@ import type { Api } from "./api";
 import type { ResponseOf, BodyOf, Method, NoOthers, PathFor } from "./apiPath";
 import { observe } from "./clock";
 import { storedKey, withKey } from "./idempotencyKey";
-import { language } from "./language";
 import { createStore } from "./store";
 
 /** A problem document (RFC 9457). Use `code` to distinguish problems. */
@@ -285,7 +284,9 @@ export const getText = (path: PathFor<"GET">) => requestText("GET", path, {});
 
 /** Fetches a file as bytes. Reading it as text would drop the byte order mark that Excel needs. */
 export const getFile = (path: PathFor<"GET">, type: string) =>
-  requestFile("GET", path, { headers: { Accept: type, "Accept-Language": language } });
+  requestFile("GET", path, {
+    headers: { Accept: type, "Accept-Language": document.documentElement.lang },
+  });
 
 /**
  * The key under which the tab keeps the amount that the payment page shows. The payment names that

@@ -119,6 +119,40 @@ class WaitingRoomIT {
         assertThat(response.body()).containsIgnoringWhitespaces(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "1, 1, session=1, >Join the waitlist</button>",
+        "3, 1, session=1, >2</button><button value=\"3\">3</button></fieldset>",
+        "3, 2, session=1, /assets/storefront-",
+        "1, 1, anonymous=1, /assets/storefront-"
+    })
+    void a_customer_who_is_admitted_after_the_release_has_sold_out_gets_only_its_waitlist(
+            int limit, int minimum, String login, String expected) {
+        var page = "/sales/" + UUID.randomUUID();
+        var release =
+                Map.of(
+                        "status",
+                        "SOLD_OUT",
+                        "hasWaitlist",
+                        true,
+                        "perCustomer",
+                        limit,
+                        "minimumBottles",
+                        minimum);
+        FakeBackends.ORDERS.script("/api" + page, _ -> Mono.just(release));
+        var visitor = Client.of(port);
+        Client.of(port).get("/api" + page, "Sec-Fetch-Site", "same-origin");
+        var cookies = cookieOf(visitor.get(page)) + "; " + login;
+
+        admitOne();
+        var admitted = visitor.get(page, "Cookie", cookies, "Accept-Language", "en");
+        var reloaded = visitor.get(page, "Cookie", cookieOf(admitted) + "; " + login);
+
+        assertThat(admitted.body()).contains(expected);
+        assertThat(admitted.header("Cache-Control")).containsAnyOf("no-store", "private");
+        assertThat(reloaded.body()).contains("/assets/storefront-");
+    }
+
     @Test
     void the_control_loop_admits_a_held_request_with_a_private_document() {
         var visitor = Client.of(port);

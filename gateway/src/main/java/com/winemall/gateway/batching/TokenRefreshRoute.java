@@ -9,6 +9,7 @@ import com.winemall.gateway.client.Client;
 import com.winemall.gateway.client.Quota;
 import com.winemall.gateway.client.QuotaFactory;
 import com.winemall.gateway.overload.LoadMonitor;
+import com.winemall.gateway.overload.PageLoadTracker;
 import com.winemall.gateway.ratelimit.RateLimiter;
 import com.winemall.gateway.ratelimit.RateLimiter.Permit;
 import com.winemall.gateway.server.DirectRoute;
@@ -43,13 +44,16 @@ class TokenRefreshRoute implements DirectRoute {
     private final RateLimiter limits;
     private final Quota places;
     private final LoadMonitor load;
+    private final PageLoadTracker pageLoads;
 
     TokenRefreshRoute(
             ProblemWriter problems,
             TokenRefreshQueue queue,
             RateLimiter limits,
             QuotaFactory quotas,
-            LoadMonitor load) {
+            LoadMonitor load,
+            PageLoadTracker pageLoads) {
+        this.pageLoads = pageLoads;
         this.load = load;
         this.problems = problems;
         this.queue = queue;
@@ -99,6 +103,7 @@ class TokenRefreshRoute implements DirectRoute {
     }
 
     private Mono<Void> send(Reply reply, NettyExchange exchange, long startNanos) {
+        pageLoads.refreshed(new Client(null, exchange.address()));
         if (HttpStatusCode.valueOf(reply.status()).is2xxSuccessful()) {
             load.recordRefresh(startNanos);
         }

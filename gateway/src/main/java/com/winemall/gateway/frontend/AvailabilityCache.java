@@ -5,9 +5,10 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.gateway.cache.MicroCache;
 import java.time.Duration;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Caches for the [WaitingPage] whether the release that a visitor waits for is sold out. It calls
+/// Caches for the waiting room whether the release that a visitor waits for is sold out. It calls
 /// no service, because the open pages of that release keep its state in the [MicroCache]. A release
 /// with tiers counts as open, because a later tier may have bottles.
 @Component
@@ -16,12 +17,20 @@ class AvailabilityCache {
     private static final int RELEASES_MAX = 1_000;
     private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
 
-    enum Availability {
+    /// The largest limit for each customer that the [WaitlistPage] can offer as a row of buttons.
+    private static final int QUANTITY_MAX = 12;
+
+    sealed interface Availability {
         /// Bottles are left, or the state is unknown.
-        OPEN,
-        SOLD_OUT,
+        record Open() implements Availability {}
+
+        record SoldOut() implements Availability {}
+
         /// Sold out, but customers can join the waitlist.
-        WAITLIST
+        ///
+        /// @param quantityMax a customer may wait for any quantity from 1 to this; 0 if the choice
+        ///   needs the storefront
+        record Waitlist(String releaseId, int quantityMax) implements Availability {}
     }
 
     private final Cache<String, Availability> cache =
@@ -39,7 +48,7 @@ class AvailabilityCache {
     Availability of(PageAddress address) {
         return address.page().equals("/sales/{id}")
                 ? cache.get(address.id(), this::read)
-                : Availability.OPEN;
+                : new Availability.Open();
     }
 
     private Availability read(String releaseId) {
@@ -49,10 +58,19 @@ class AvailabilityCache {
                 .filter(it ->
                         it.path("status").asString("").equals("SOLD_OUT")
                                 && it.path("tiers").isEmpty())
-                .map(it ->
-                        it.path("hasWaitlist").asBoolean(false)
-                                ? Availability.WAITLIST
-                                : Availability.SOLD_OUT)
-                .orElse(Availability.OPEN);
+                .map(it -> soldOut(releaseId, it))
+                .orElseGet(Availability.Open::new);
+    }
+
+    private static Availability soldOut(String releaseId, JsonNode release) {
+        if (!release.path("hasWaitlist").asBoolean(false)) {
+            return new Availability.SoldOut();
+        }
+        int limit = release.path("perCustomer").asInt(0);
+        boolean isSimple =
+                release.path("items").size() <= 1
+                        && release.path("minimumBottles").asInt(1) <= 1
+                        && limit <= QUANTITY_MAX;
+        return new Availability.Waitlist(releaseId, isSimple ? limit : 0);
     }
 }

@@ -44,6 +44,8 @@ final class Bundle {
     private static final Pattern TEXTS =
             Pattern.compile(".*/messages/(?<language>[\\w-]+)-(?<part>\\w+)\\.ts");
 
+    private static final String SCRIPT = "<script type=\"module\" src=\"%s\"></script>";
+
     private static final JsonMapper JSON = JsonMapper.shared();
 
     private static final int COMPRESSED_MAX = 100;
@@ -57,6 +59,7 @@ final class Bundle {
 
     private final Map<String, String> entryPoints = new HashMap<>();
     private final Map<String, Asset> assets = new HashMap<>();
+    private final String waitlistScript;
 
     /// @param scripts additional tags for each document: see [FrontendSettings]
     /// @param files the lookup of a build output by file name
@@ -66,17 +69,7 @@ final class Bundle {
                         .replace("ASSETS", scripts + "ASSETS");
 
         for (var entryPoint : List.of(STOREFRONT, CONSOLE, PAYMENT)) {
-            var outputs =
-                    JSON.readValue(read(files, entryPoint + ".json"), Metafile.class).outputs();
-            for (var output : outputs.keySet()) {
-                var asset = nameOf(output);
-                var type = MediaTypeFactory.getMediaType(asset).orElse(MediaType.APPLICATION_JSON);
-                assets.put(
-                        asset,
-                        Asset.of(
-                                type.toString(),
-                                new CompressedBody(read(files, "assets/" + asset))));
-            }
+            var outputs = addAssets(files, entryPoint);
             Map<Language, String> translated = new HashMap<>();
             textsOf(outputs, entryPoint)
                     .forEach((language, texts) ->
@@ -91,8 +84,27 @@ final class Bundle {
                     .values()
                     .forEach(path -> entryPoints.put(path, entryPoint));
         }
+        waitlistScript =
+                tag(SCRIPT, outputOf(addAssets(files, "waitlist"), "waitlist/index.ts").getKey());
         var licences = new CompressedBody(read(files, "assets/" + LICENCES));
         assets.put(LICENCES, Asset.of("text/plain;charset=UTF-8", licences));
+    }
+
+    private Map<String, Output> addAssets(Function<String, Resource> files, String entryPoint) {
+        var outputs = JSON.readValue(read(files, entryPoint + ".json"), Metafile.class).outputs();
+        for (var output : outputs.keySet()) {
+            var asset = nameOf(output);
+            var type = MediaTypeFactory.getMediaType(asset).orElse(MediaType.APPLICATION_JSON);
+            assets.put(
+                    asset,
+                    Asset.of(type.toString(), new CompressedBody(read(files, "assets/" + asset))));
+        }
+        return outputs;
+    }
+
+    /// The tag with which the [WaitlistPage] loads its script.
+    String waitlistScript() {
+        return waitlistScript;
     }
 
     /// The pages' addresses, such as `/orders/{id}`, each with its entry point.
@@ -150,7 +162,7 @@ final class Bundle {
             }
         }
         texts.forEach(file -> tags.add(tag("<link rel=\"modulepreload\" href=\"%s\" />", file)));
-        tags.add(tag("<script type=\"module\" src=\"%s\"></script>", entry.getKey()));
+        tags.add(tag(SCRIPT, entry.getKey()));
         return String.join("\n    ", tags);
     }
 

@@ -3,6 +3,7 @@ package com.winemall.gateway.frontend;
 import com.winemall.contracts.Language;
 import com.winemall.gateway.access.AccessCookie;
 import com.winemall.gateway.access.Authenticator;
+import com.winemall.gateway.frontend.AvailabilityCache.Availability.Waitlist;
 import com.winemall.gateway.overload.Admission;
 import com.winemall.gateway.overload.WaitingRoom;
 import com.winemall.gateway.server.DirectRoute;
@@ -20,7 +21,8 @@ import org.springframework.http.HttpMethod;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/// Serves each page URL with a document from [HtmlDocumentRenderer], or with the [WaitingPage].
+/// Serves each page URL with a document from [HtmlDocumentRenderer], or with the [WaitingPage] or
+/// the [WaitlistPage].
 @Component
 class DocumentRoute implements DirectRoute {
 
@@ -42,6 +44,9 @@ class DocumentRoute implements DirectRoute {
 
     private static final String STAFF_LOGIN_QUERY = "then=%2Fconsole";
 
+    /// A logged-in browser has this cookie, even after its access token has expired.
+    private static final String LOGIN_COOKIE = "session";
+
     private final Set<String> fixed = new HashSet<>();
 
     /// The paths that end with a variable, keyed by prefix.
@@ -53,16 +58,19 @@ class DocumentRoute implements DirectRoute {
     private final WaitingRoom room;
     private final AvailabilityCache availability;
     private final Supplier<WaitingPage> waitingPage;
+    private final Supplier<WaitlistPage> waitlistPage;
 
     DocumentRoute(
             HtmlDocumentRenderer documents,
             Authenticator authenticator,
             CurrentSettings settings,
             WaitingRoom room,
-            AvailabilityCache availability) {
+            AvailabilityCache availability,
+            Supplier<Bundle> bundle) {
         this.availability = availability;
         this.room = room;
         this.waitingPage = settings.derive(shop -> new WaitingPage(shop.branding()));
+        this.waitlistPage = settings.derive(shop -> new WaitlistPage(shop.branding(), bundle));
         this.settings = settings;
         this.documents = documents;
         this.authenticator = authenticator;
@@ -107,7 +115,8 @@ class DocumentRoute implements DirectRoute {
         var headers = exchange.headers();
         return switch (admission) {
             case Admission.Unrestricted _ -> send(exchange, address, false);
-            case Admission.Admitted _ -> send(exchange, address, true);
+            case Admission.Skipped _ -> send(exchange, address, true);
+            case Admission.Admitted _ -> sendAfterQueue(exchange, address);
             case Admission.Waiting waiting ->
                     waitingPage
                             .get()
@@ -119,6 +128,18 @@ class DocumentRoute implements DirectRoute {
             case Admission.Full full ->
                     waitingPage.get().send(exchange, documents.languageOf(address, headers), full);
         };
+    }
+
+    /// A visitor who is not logged in needs the storefront to join a waitlist.
+    private Mono<Void> sendAfterQueue(NettyExchange exchange, PageAddress address) {
+        if (availability.of(address) instanceof Waitlist waitlist
+                && waitlist.quantityMax() > 0
+                && exchange.cookie(LOGIN_COOKIE) != null) {
+            room.expectOnlyRefresh(exchange);
+            var language = documents.languageOf(address, exchange.headers());
+            return waitlistPage.get().send(exchange, language, waitlist);
+        }
+        return send(exchange, address, true);
     }
 
     private Mono<Void> send(NettyExchange exchange, PageAddress address, boolean isPrivate) {

@@ -6,8 +6,11 @@ public sealed interface Admission {
     /// The room is not in use, so a shared cache may store the document.
     record Unrestricted() implements Admission {}
 
-    /// Only this visitor may have the document.
+    /// It is this visitor's turn. No other may have the document.
     record Admitted() implements Admission {}
+
+    /// A pass or an access token skips the queue. No other visitor may have the document.
+    record Skipped() implements Admission {}
 
     /// @param ahead an estimate of the visitors ahead, at this gateway
     /// @param percent the progress of the wait, as a percentage

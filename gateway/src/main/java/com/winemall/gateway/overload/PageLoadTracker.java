@@ -24,16 +24,28 @@ public class PageLoadTracker {
     /// The time constant of the throughput's moving average.
     private static final double AVERAGING_SECONDS = 1;
 
-    private final SequencedMap<String, Long> deadlines = new LinkedHashMap<>();
+    private final SequencedMap<String, PageLoad> loads = new LinkedHashMap<>();
     private long nowMillis;
     private double throughput;
 
     synchronized void start(Client client) {
-        deadlines.putLast(client.network(), nowMillis + TIMEOUT.toMillis());
+        loads.putLast(client.network(), new PageLoad(nowMillis + TIMEOUT.toMillis(), false));
+    }
+
+    /// Lets the client's page load end with its token refresh, and not with a WebSocket.
+    synchronized void endWithRefresh(Client client) {
+        loads.computeIfPresent(client.network(), (_, load) -> new PageLoad(load.deadline(), true));
+    }
+
+    public synchronized void refreshed(Client client) {
+        var load = loads.get(client.network());
+        if (load != null && load.endsWithRefresh()) {
+            finish(client);
+        }
     }
 
     public synchronized void finish(Client client) {
-        if (deadlines.remove(client.network()) != null) {
+        if (loads.remove(client.network()) != null) {
             throughput += 1 / AVERAGING_SECONDS;
         }
     }
@@ -41,8 +53,8 @@ public class PageLoadTracker {
     synchronized void advance(Duration elapsed) {
         nowMillis += elapsed.toMillis();
         throughput *= Math.exp(-elapsed.toMillis() / 1000.0 / AVERAGING_SECONDS);
-        while (!deadlines.isEmpty() && deadlines.firstEntry().getValue() <= nowMillis) {
-            deadlines.pollFirstEntry();
+        while (!loads.isEmpty() && loads.firstEntry().getValue().deadline() <= nowMillis) {
+            loads.pollFirstEntry();
         }
     }
 
@@ -54,6 +66,8 @@ public class PageLoadTracker {
     /// Returns the expected duration of a page load (Little's law), as a multiple of its target. A
     /// fixed limit on the count would be too high for one slow core, and too low for many.
     synchronized double backlog() {
-        return deadlines.size() / throughput() / TARGET_SECONDS;
+        return loads.size() / throughput() / TARGET_SECONDS;
     }
+
+    private record PageLoad(long deadline, boolean endsWithRefresh) {}
 }

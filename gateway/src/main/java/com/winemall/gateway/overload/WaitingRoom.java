@@ -97,14 +97,19 @@ public class WaitingRoom {
         boolean hasPass =
                 claims != null && (claims.isPass() || skips.getIfPresent(claims.ticket()) != null);
         if (claims != null && hasPass && trySkip(claims.ticket())) {
-            return Mono.just(new Admission.Admitted());
+            return Mono.just(new Admission.Skipped());
         }
         var ticket = claims == null || hasPass ? null : claims.ticket();
         return userOf(exchange)
                 .flatMap(user ->
                         user.map(Jwt::getSubject).filter(this::trySkip).isPresent()
-                                ? Mono.just(new Admission.Admitted())
+                                ? Mono.just(new Admission.Skipped())
                                 : join(exchange, ticket));
+    }
+
+    /// Reports that an admitted visitor's page opens no WebSocket.
+    public void expectOnlyRefresh(NettyExchange exchange) {
+        pageLoads.endWithRefresh(clientOf(exchange));
     }
 
     /// Whether the request comes from a browser with a pass or a valid access token.
@@ -135,7 +140,7 @@ public class WaitingRoom {
                             setCookie(exchange, ticket, true);
                         }
                         case Admission.Waiting _ -> setCookie(exchange, ticket, false);
-                        case Admission.Full _, Admission.Unrestricted _ -> {}
+                        case Admission.Full _, Admission.Unrestricted _, Admission.Skipped _ -> {}
                     }
                 });
     }

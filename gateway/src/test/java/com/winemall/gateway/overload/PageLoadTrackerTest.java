@@ -34,6 +34,19 @@ class PageLoadTrackerTest {
         assertThat(backlog(0, AdmissionQueue.BURST)).isGreaterThan(5);
     }
 
+    @Test
+    void a_refresh_ends_only_the_load_of_a_page_without_a_websocket() {
+        var loads = new PageLoadTracker();
+        loads.start(client(1));
+
+        loads.refreshed(client(1));
+        assertThat(loads.backlog()).isPositive();
+
+        loads.endWithRefresh(client(1));
+        loads.refreshed(client(1));
+        assertThat(loads.backlog()).isZero();
+    }
+
     private static double backlog(int loadsPerSecond, int inFlight) {
         var loads = new PageLoadTracker();
         for (int tick = 0; tick < 100; tick++) {

@@ -26,6 +26,10 @@ public final class Caches {
                         .orElseThrow();
     }
 
+    public ApplicationContext gateway() {
+        return gateway;
+    }
+
     /// Makes the gateway read the settings now, and drop the responses and documents that it shares
     /// between visitors.
     public void refreshGateway() {

@@ -25,6 +25,11 @@ final class Assets {
         return List.copyOf(found);
     }
 
+    /// The files that a document names itself.
+    static List<String> inDocument(String document) {
+        return IN_DOCUMENT.matcher(document).results().map(it -> DIRECTORY + it.group(1)).toList();
+    }
+
     private static void add(Tab tab, Pattern names, String text, Set<String> found) {
         for (var name : names.matcher(text).results().toList()) {
             var path = DIRECTORY + name.group(1);

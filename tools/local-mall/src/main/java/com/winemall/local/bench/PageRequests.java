@@ -33,7 +33,7 @@ final class PageRequests {
     private static final Duration STALE_CHECK_INTERVAL = Duration.ofSeconds(15);
 
     /// The cookies that the gateway reads on every path.
-    private static final Set<String> SITE_WIDE = Set.of("access", "waiting-room");
+    private static final Set<String> SITE_WIDE = Set.of("access", "session", "waiting-room");
 
     private final Network network;
     private final Consumer<String> recorder;

@@ -21,6 +21,9 @@ final class Results {
     /// The customers who came in time, and whose page was not ready when the sale started.
     final AtomicInteger withoutPage = new AtomicInteger();
 
+    /// The customers who joined the waitlist on the waiting room's small page.
+    final AtomicInteger withWaitlistPage = new AtomicInteger();
+
     /// The winners who saw an error after their order had become payable.
     final AtomicInteger unableToPay = new AtomicInteger();
 

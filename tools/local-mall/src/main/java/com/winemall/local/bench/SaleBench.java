@@ -39,8 +39,8 @@ public final class SaleBench {
     // In milliseconds.
     private static final long FIRST_ARRIVAL = 5_000;
     private static final long ALL_WAIT = 15_000;
-    private static final long REACTION_MIN = 200;
-    private static final long REACTION_MAX = 1_000;
+    static final long REACTION_MIN = 200;
+    static final long REACTION_MAX = 1_000;
     private static final long THINKING_MIN = 5_000;
     private static final long THINKING_MAX = 20_000;
     private static final long APPROVING_MIN = 10_000;
@@ -166,11 +166,17 @@ public final class SaleBench {
             var visit = new Visit(choice, tab, results, provider);
             tab.idleUntil(
                     between(Math.min(now() + FIRST_ARRIVAL, start - ALL_WAIT), start - ALL_WAIT));
-            visit.open(login, plan.visitors().arrivalOf(number), assets);
+            boolean hasPage = visit.open(login, plan.visitors().arrivalOf(number), assets);
             if (now() > start) {
                 results.withoutPage.incrementAndGet();
             }
-            var order = visit.click(start + between(REACTION_MIN, REACTION_MAX));
+            long clickAt = start + between(REACTION_MIN, REACTION_MAX);
+            if (!hasPage) {
+                results.responses.addSince(clickAt);
+                results.withWaitlistPage.incrementAndGet();
+                return;
+            }
+            var order = visit.click(clickAt);
             visit.stayUntil(
                     now() + between(THINKING_MIN, order == null ? LOSERS_STAY_MAX : THINKING_MAX));
             if (order != null) {
@@ -273,6 +279,7 @@ public final class SaleBench {
         }
         print("  page load                %s", results.loads);
         print("  not loaded at start      %5d customers", results.withoutPage.get());
+        print("  small waitlist page      %5d customers", results.withWaitlistPage.get());
         print("  click to response        %s", results.responses);
         if (sale.isRelease()) {
             print("  time to payable order    %s", results.wins);

@@ -72,11 +72,16 @@ final class Visit {
     }
 
     /// Loads the page with an empty cache, and connects it.
-    void open(Login login, Arrival arrival, List<String> assets) {
+    ///
+    /// @return false if the customer has joined the waitlist on the waiting room's small page
+    ///   instead
+    boolean open(Login login, Arrival arrival, List<String> assets) {
         switch (arrival) {
             case WITH_TOKEN -> tab.setCookie("access", login.accessToken());
-            case REFRESHING ->
-                    tab.setCookie("refresh", Objects.requireNonNull(login.refreshToken()));
+            case REFRESHING -> {
+                tab.setCookie("refresh", Objects.requireNonNull(login.refreshToken()));
+                tab.setCookie("session", "1");
+            }
             case WITH_PASSWORD -> {
                 long arrivedAt = now();
                 logIn(login, assets);
@@ -85,6 +90,10 @@ final class Visit {
         }
         long startedAt = now();
         var document = tab.get(sale.page()).text();
+        if (document.contains("<fieldset data-release=")) {
+            joinOnWaitlistPage(document, arrival);
+            return false;
+        }
         if (arrival != Arrival.WITH_PASSWORD) {
             assets.forEach(tab::get);
         }
@@ -97,12 +106,34 @@ final class Visit {
         store = stores < 0 ? null : field(document.substring(stores), "id");
         results.loads.addSince(startedAt);
         tab.connect(List.of(sale.state(), "/api/holiday"));
-        for (int attempt = 1; refreshAgainAt != 0; attempt++) {
+        retryRefresh(refreshKey, refreshAgainAt);
+        return true;
+    }
+
+    /// @param firstRetryAt 0 if the refresh has succeeded
+    private void retryRefresh(String key, long firstRetryAt) {
+        long retryAt = firstRetryAt;
+        for (int attempt = 1; retryAt != 0; attempt++) {
             if (attempt == REFRESH_ATTEMPTS) {
                 throw new IllegalStateException("token refresh failed");
             }
-            tab.idleUntil(refreshAgainAt);
-            refreshAgainAt = refresh(refreshKey, attempt + 1);
+            tab.idleUntil(retryAt);
+            retryAt = refresh(key, attempt + 1);
+        }
+    }
+
+    /// Sends what `waitlist/index.ts` does.
+    private void joinOnWaitlistPage(String document, Arrival arrival) {
+        Assets.inDocument(document).forEach(tab::get);
+        long clickAt = now() + between(SaleBench.REACTION_MIN, SaleBench.REACTION_MAX);
+        var refreshKey = UUID.randomUUID().toString();
+        retryRefresh(refreshKey, arrival == Arrival.REFRESHING ? refresh(refreshKey, 1) : 0);
+        tab.idleUntil(clickAt);
+        var key = Map.of("Idempotency-Key", UUID.randomUUID().toString());
+        var entry = tab.call("POST", sale.entries(), "{" + choice + "}", key, 1).text();
+        if (!entry.contains("WAITLISTED")) {
+            throw new IllegalStateException(
+                    "an entry on the waitlist page is " + field(entry, "outcome"));
         }
     }
 
