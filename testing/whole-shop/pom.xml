@@ -27,16 +27,9 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- For the list of all settings, which needs no Spring. -->
       <groupId>com.winemall</groupId>
       <artifactId>settings</artifactId>
       <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.opentelemetry.proto</groupId>

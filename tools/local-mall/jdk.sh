@@ -1,4 +1,4 @@
-# Finds a JDK 25 or newer on this machine; sourced by ./mall and .ci/maven.sh.
+# Finds a JDK 25 or newer on this machine; sourced by the mall's start scripts and .ci/maven.sh.
 
 # Reads the version in the directory's release file.
 is_jdk_25() {

@@ -16,8 +16,8 @@ import java.util.List;
 /// [AotTrainingRun].
 public final class AllInOne {
 
-    /// The port of [ControlServer].
-    private static final int PORT = 8087;
+    /// The port of [ControlServer], which the local mall moves.
+    private static final int PORT = Integer.getInteger("all-in-one.control-port", 8087);
 
     private AllInOne() {}
 

@@ -34,7 +34,8 @@ class EmbeddedServersIT {
     }
 
     @Test
-    void kafka_keeps_its_topics_after_a_restart() throws Exception {
+    void kafka_keeps_its_topics_on_new_ports_while_another_cluster_has_the_old_ones()
+            throws Exception {
         int port = FreePorts.next();
         int controllerPort = FreePorts.next();
         try (var broker = KafkaBroker.start(directory.resolve("kafka"), port, controllerPort);
@@ -44,8 +45,14 @@ class EmbeddedServersIT {
                     .get(30, TimeUnit.SECONDS);
         }
 
-        try (var broker = KafkaBroker.start(directory.resolve("kafka"), port, controllerPort);
+        try (var _ = KafkaBroker.start(directory.resolve("other"), port, controllerPort);
+                var broker =
+                        KafkaBroker.start(
+                                directory.resolve("kafka"), FreePorts.next(), FreePorts.next());
                 var admin = admin(broker)) {
+            admin.createTopics(List.of(new NewTopic("cases", 2, (short) 1)))
+                    .all()
+                    .get(30, TimeUnit.SECONDS);
             assertThat(admin.listTopics().names().get(30, TimeUnit.SECONDS)).contains("bottles");
         }
     }

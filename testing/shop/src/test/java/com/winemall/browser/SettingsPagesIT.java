@@ -10,6 +10,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
+import com.winemall.local.country.Country;
 import com.winemall.local.wines.SampleShop;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
@@ -299,6 +300,7 @@ class SettingsPagesIT extends ConsoleTest {
         new SampleShop(
                         shop.gateway(),
                         merchant.login().token(),
+                        Country.KOREA,
                         Clock.systemUTC(),
                         new PrintWriter(Writer.nullWriter()))
                 .addAboutPage();

@@ -2,6 +2,7 @@ package com.winemall.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.local.country.Country;
 import com.winemall.local.wines.SampleOrders;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ class SampleOrdersIT {
     void two_orders_are_paid_and_one_is_compensated_however_often_they_are_placed(Shop shop) {
         var merchant = shop.merchant();
         var wine = merchant.addWine(10);
-        var samples = new SampleOrders(shop.gateway(), _ -> wine.id());
+        var samples = new SampleOrders(shop.gateway(), Country.KOREA, _ -> wine.id());
 
         samples.place();
         samples.place();

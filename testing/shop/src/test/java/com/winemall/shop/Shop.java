@@ -3,10 +3,11 @@ package com.winemall.shop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.local.client.Addresses;
+import com.winemall.local.client.Administrator;
 import com.winemall.local.client.LedgerClient;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
+import com.winemall.local.country.Country;
 import com.winemall.local.wines.SampleShop;
 import com.winemall.test.TestClock;
 import java.io.PrintWriter;
@@ -36,12 +37,12 @@ public final class Shop implements AutoCloseable {
     private final MallClient gateway = new MallClient(programs.address("gateway")).withRetries();
     private final AtomicInteger networks = new AtomicInteger();
     private final Merchant merchant =
-            new Merchant(
-                    this, Login.recent(gateway, Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD));
+            new Merchant(this, Login.recent(gateway, Administrator.EMAIL, Administrator.PASSWORD));
 
     Shop() {
         var out = new PrintWriter(System.out, true);
-        new SampleShop(gateway, merchant.login().token(), TestClock.RUNNING, out).fill();
+        new SampleShop(gateway, merchant.login().token(), Country.KOREA, TestClock.RUNNING, out)
+                .fill();
     }
 
     /// Waits for a result that the services reach by their messages and polling jobs.

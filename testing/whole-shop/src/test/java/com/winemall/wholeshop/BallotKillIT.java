@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.winemall.local.components.Component;
 import com.winemall.local.demo.BallotDemo;
 import com.winemall.local.demo.VerifyBallotScript;
+import com.winemall.local.ports.Ports;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +27,7 @@ class BallotKillIT {
 
         boolean passed =
                 new BallotDemo(
+                                Ports.STANDARD,
                                 MALL.client(),
                                 MALL.admin(),
                                 new VerifyBallotScript(MALL.home().project()),

@@ -9,8 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import com.winemall.browser.Chromium;
-import com.winemall.local.client.Addresses;
 import com.winemall.local.client.OfferClient;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -96,7 +97,7 @@ class BehindProxyIT {
         click(page, "Order one bottle");
         page.getByLabel("old enough to buy alcohol").check();
         click(page, "Pay 52,000 won");
-        page.waitForURL("http://localhost:" + Addresses.PAYMENTS.getPort() + "/**");
+        page.waitForURL(Ports.STANDARD.page(Port.PAYMENTS) + "/**");
         click(page, "Pay");
 
         assertHeading(page, "Thank you! Your order is confirmed");

@@ -6,9 +6,11 @@ import static com.winemall.wholeshop.MallExtension.eventually;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.winemall.browser.Chromium;
-import com.winemall.local.client.Addresses;
+import com.winemall.local.client.Administrator;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.OfferClient;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -50,7 +52,7 @@ class BuyingIT {
         assertHeading(page, "You came 1st. One bottle is reserved for you");
         page.getByLabel("old enough to buy alcohol").check();
         click(page, "Pay 52,000 won");
-        page.waitForURL("http://localhost:" + Addresses.PAYMENTS.getPort() + "/**");
+        page.waitForURL(Ports.STANDARD.page(Port.PAYMENTS) + "/**");
         click(page, "Pay");
         assertHeading(page, "Thank you! Your order is confirmed");
         assertThat(page.getByText("You paid 52,000 won.")).isVisible();
@@ -64,8 +66,8 @@ class BuyingIT {
     @Tag("nightly")
     void an_administrator_kills_the_payment_provider_while_customers_buy(Page page) {
         page.navigate(SHOP + "/console");
-        page.getByLabel("Email address").fill(Addresses.ADMIN_EMAIL);
-        page.getByLabel("Password").fill(Addresses.ADMIN_PASSWORD);
+        page.getByLabel("Email address").fill(Administrator.EMAIL);
+        page.getByLabel("Password").fill(Administrator.PASSWORD);
         click(page, "Log in");
         assertThat(page.locator(".menu a[href='/console/system']")).isVisible();
         followBar(page, "Fault injection");
@@ -120,7 +122,7 @@ class BuyingIT {
     ///
     /// @param path a regular expression
     static String pathInEmail(String address, String path) {
-        var mailbox = new MailboxClient(Addresses.MAILBOX);
+        var mailbox = new MailboxClient(Ports.STANDARD.address(Port.MAILBOX));
         var link = Pattern.compile(Pattern.quote(MallExtension.SHOP_URL) + "(" + path + ")");
         return eventually()
                 .until(

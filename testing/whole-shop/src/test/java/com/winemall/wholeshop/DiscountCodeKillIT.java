@@ -4,7 +4,6 @@ import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.client.OrderRequest;
 import java.time.Duration;
@@ -55,7 +54,7 @@ class DiscountCodeKillIT {
 
     @Test
     void exactly_100_orders_have_the_code_and_expired_orders_release_their_use() {
-        var customers = CustomerFactory.create(CUSTOMERS, MALL.admin());
+        var customers = MALL.customers().create(CUSTOMERS);
 
         // The head start makes sure that some uses are committed before the kill.
         var early = order(customers.subList(0, USES / 2));
@@ -74,7 +73,7 @@ class DiscountCodeKillIT {
         MALL.reopen();
         awaitOutcomes(USES - EXPIRING, CUSTOMERS - USES, EXPIRING);
 
-        order(CustomerFactory.create(2 * EXPIRING, MALL.admin())).forEach(CompletableFuture::join);
+        order(MALL.customers().create(2 * EXPIRING)).forEach(CompletableFuture::join);
         awaitOutcomes(USES, CUSTOMERS - USES + EXPIRING, EXPIRING);
         assertThat(
                         MALL.client()

@@ -9,7 +9,6 @@ import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.OfferClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -146,7 +145,7 @@ class DocumentedCommandsIT {
 
     private static String newOrder() {
         var wine = new OfferClient(MALL.client(), MALL.admin()).wine("Runbook", 1);
-        var token = CustomerFactory.create(1, MALL.admin()).getFirst().accessToken();
+        var token = MALL.customers().create(1).getFirst().accessToken();
         var order = Map.of("lines", List.of(Map.of("productId", wine, "quantity", 1)));
         var placed = MALL.client().post("/api/orders", token, order, Map.of("Prefer", "wait=30"));
         return placed.expect(202).body().get("id").asString();

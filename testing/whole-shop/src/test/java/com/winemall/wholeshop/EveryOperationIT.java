@@ -3,7 +3,6 @@ package com.winemall.wholeshop;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.OfferClient;
 import java.io.IOException;
 import java.net.URI;
@@ -113,7 +112,7 @@ class EveryOperationIT {
 
     private Fixtures newFixtures() {
         var offers = new OfferClient(MALL.client(), MALL.admin());
-        var customer = CustomerFactory.create(1, MALL.admin()).getFirst();
+        var customer = MALL.customers().create(1).getFirst();
         var wine = offers.wine("Random", 100);
         var lines = Map.of("lines", List.of(Map.of("productId", wine, "quantity", 2)));
         var order =

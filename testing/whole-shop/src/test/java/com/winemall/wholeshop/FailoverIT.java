@@ -4,13 +4,13 @@ import static com.winemall.local.client.OfferClient.PRICE;
 import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.MallResponse;
 import com.winemall.local.client.OfferClient;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -45,7 +45,7 @@ class FailoverIT {
     @RegisterExtension private static final MallExtension MALL = new MallExtension();
 
     private final Operator operator = new Operator(MALL);
-    private final MallClient provider = new MallClient(Addresses.PAYMENTS);
+    private final MallClient provider = new MallClient(Ports.STANDARD.address(Port.PAYMENTS));
     private OfferClient offers;
     private List<Customer> customers;
     private int usedCustomers;
@@ -54,7 +54,7 @@ class FailoverIT {
     void open() {
         // After PostgreSQL has restarted, a service can still reject a call with a dead connection.
         offers = new OfferClient(MALL.client().withRetries(), MALL.admin());
-        customers = CustomerFactory.create(10, MALL.admin());
+        customers = MALL.customers().create(10);
     }
 
     @AfterEach
@@ -462,7 +462,7 @@ class FailoverIT {
     }
 
     private static void assertEmailed(Placed order, String subject) {
-        var mailbox = new MailboxClient(Addresses.MAILBOX);
+        var mailbox = new MailboxClient(Ports.STANDARD.address(Port.MAILBOX));
         soon().untilAsserted(() ->
                 assertThat(mailbox.to(order.customer.email()))
                         .anyMatch(it -> it.subject().matches(subject)));

@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient.MallResponse;
 import com.winemall.local.client.OfferClient;
 import java.io.IOException;
@@ -96,7 +95,7 @@ class FlashSaleKillIT {
     @MethodSource("faults")
     void confirmed_admissions_survive_the_kill_of_any_component(Fault fault)
             throws InterruptedException {
-        var customers = CustomerFactory.create(CUSTOMERS, MALL.admin());
+        var customers = MALL.customers().create(CUSTOMERS);
         var offers = new OfferClient(MALL.client(), MALL.admin());
         var wine = offers.wine("Flash sale", UNITS);
         var sale =

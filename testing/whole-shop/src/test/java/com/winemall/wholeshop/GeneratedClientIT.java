@@ -4,7 +4,6 @@ import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.yaml.snakeyaml.nodes.Tag.TIMESTAMP;
 
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.OfferClient;
 import com.winemall.wholeshop.GeneratedClient.UnknownFields;
 import java.io.IOException;
@@ -39,7 +38,7 @@ class GeneratedClientIT {
     void a_client_made_by_openapi_generator_places_orders_and_reads_their_pages(
             @TempDir Path client) throws Exception {
         var offers = new OfferClient(MALL.client(), MALL.admin());
-        var customer = CustomerFactory.create(1, MALL.admin()).getFirst();
+        var customer = MALL.customers().create(1).getFirst();
 
         new GeneratedClient(DOCUMENT, client, SHOP)
                 .assertOrdersAndLists(offers, customer, UnknownFields.FAIL);
@@ -50,7 +49,7 @@ class GeneratedClientIT {
             @TempDir Path client) throws Exception {
         var generated = new GeneratedClient(DOCUMENT, client, SHOP);
         generated.generate("Cancellation:Entry:Sale:Product:Refund");
-        var customer = CustomerFactory.create(1, MALL.admin()).getFirst().accessToken();
+        var customer = MALL.customers().create(1).getFirst().accessToken();
 
         var output =
                 generated.run(

@@ -70,8 +70,7 @@ class GuestOrderKillIT {
     @ValueSource(strings = {"order-service", "order-orchestrator", "notification-service"})
     void each_order_ends_with_one_owner_and_one_confirmation(String victim) {
         var wine = new OfferClient(MALL.client(), MALL.admin()).wine("For guests", 1_000);
-        var owners =
-                CustomerFactory.withLogins(ORDERS_EACH * Race.values().length, 0, MALL.admin());
+        var owners = MALL.customers().withLogins(ORDERS_EACH * Race.values().length, 0);
         var purchases =
                 IntStream.range(0, owners.size())
                         .mapToObj(i ->

@@ -3,14 +3,14 @@ package com.winemall.wholeshop;
 import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.LedgerClient;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.client.SignUpClient;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -35,8 +35,10 @@ class KafkaFaultsIT {
     private static final String PASSWORD = "gone by tomorrow";
     private static final String NO_BROKER = "127.0.0.1:1";
     private static final long REFUND = 1_000;
-    private static final MailboxClient MAILBOX = new MailboxClient(Addresses.MAILBOX);
-    private static final LedgerClient LEDGER = new LedgerClient(Addresses.PAYMENTS);
+    private static final MailboxClient MAILBOX =
+            new MailboxClient(Ports.STANDARD.address(Port.MAILBOX));
+    private static final LedgerClient LEDGER =
+            new LedgerClient(Ports.STANDARD.address(Port.PAYMENTS));
 
     /// Orders go on without the consumers of these services.
     private static final List<String> LAGGING_SERVICES =
@@ -65,7 +67,7 @@ class KafkaFaultsIT {
         var offers = new OfferClient(mall, MALL.admin());
         var wine = offers.wine("Lost", 1_000);
         var sixPack = offers.wine("Lost case", 10, Map.of("packSize", 6));
-        var customers = CustomerFactory.create(4, MALL.admin());
+        var customers = MALL.customers().create(4);
         var collecting = customers.get(0);
         var wealthy = customers.get(1);
         var moving = customers.get(2);
@@ -180,7 +182,7 @@ class KafkaFaultsIT {
         var before = LEDGER.totals();
         var offers = new OfferClient(mall, MALL.admin());
         var wine = offers.wine("Replayed", 1_000);
-        var customers = CustomerFactory.create(3, MALL.admin());
+        var customers = MALL.customers().create(3);
         var buyer = customers.getFirst();
         var deleted = signUp();
         shipAndRefund(paidOrder(buyer, wine, 100), buyer, wine);

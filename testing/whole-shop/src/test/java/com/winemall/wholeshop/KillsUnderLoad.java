@@ -9,7 +9,6 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.LedgerClient;
@@ -17,6 +16,8 @@ import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.components.Component;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,8 +63,10 @@ abstract class KillsUnderLoad {
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
-    private static final LedgerClient LEDGER = new LedgerClient(Addresses.PAYMENTS);
-    private static final MailboxClient MAILBOX = new MailboxClient(Addresses.MAILBOX);
+    private static final LedgerClient LEDGER =
+            new LedgerClient(Ports.STANDARD.address(Port.PAYMENTS));
+    private static final MailboxClient MAILBOX =
+            new MailboxClient(Ports.STANDARD.address(Port.MAILBOX));
     @RegisterExtension private static final MallExtension MALL = new MallExtension();
 
     private static MallClient mall;
@@ -281,7 +284,7 @@ abstract class KillsUnderLoad {
             String other) {
 
         static OrderLoad create() {
-            var customers = CustomerFactory.create(CUSTOMERS, admin);
+            var customers = new CustomerFactory(Ports.STANDARD, admin).create(CUSTOMERS);
             var offers = new OfferClient(mall, admin);
             var campaign = offers.campaign("Load", CUSTOMERS);
             var coupons =
@@ -423,7 +426,7 @@ abstract class KillsUnderLoad {
             var wine = new OfferClient(mall, admin).wine("To be paid", 100_000);
             var body = Map.<String, Object>of("lines", List.of(OrderLoad.line(wine)));
             Map<String, Customer> orders = new HashMap<>();
-            for (var customer : CustomerFactory.create(CUSTOMERS, admin)) {
+            for (var customer : new CustomerFactory(Ports.STANDARD, admin).create(CUSTOMERS)) {
                 for (int i = 0; i < TO_PAY_EACH; i++) {
                     orders.put(OrderLoad.place(customer, body), customer);
                 }

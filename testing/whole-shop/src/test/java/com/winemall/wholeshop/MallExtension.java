@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.winemall.local.client.Addresses;
+import com.winemall.local.client.Administrator;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.UnexpectedResponseException;
 import com.winemall.local.command.ComponentStarter;
@@ -15,6 +16,8 @@ import com.winemall.local.components.Components;
 import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Probe;
 import com.winemall.local.components.Settings;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -82,10 +85,7 @@ final class MallExtension implements BeforeAllCallback, BeforeEachCallback {
         admin =
                 eventually()
                         .until(
-                                () ->
-                                        client().login(
-                                                        Addresses.ADMIN_EMAIL,
-                                                        Addresses.ADMIN_PASSWORD),
+                                () -> client().login(Administrator.EMAIL, Administrator.PASSWORD),
                                 Objects::nonNull);
     }
 
@@ -115,6 +115,10 @@ final class MallExtension implements BeforeAllCallback, BeforeEachCallback {
 
     String admin() {
         return admin;
+    }
+
+    CustomerFactory customers() {
+        return new CustomerFactory(Ports.STANDARD, admin);
     }
 
     /// The failed checks of the shop's audit.
@@ -166,7 +170,7 @@ final class MallExtension implements BeforeAllCallback, BeforeEachCallback {
                             .getParent()
                             .getParent();
             home = new MallHome(project, project.resolve("testing/whole-shop/target/killed-mall"));
-            client = new MallClient(Addresses.gateway(settings(false)));
+            client = new MallClient(Ports.STANDARD.address(Port.GATEWAY));
             home.deleteData();
             components = components(false);
             assumeFreePorts(components);

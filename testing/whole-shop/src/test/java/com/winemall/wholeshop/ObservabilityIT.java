@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.OfferClient;
-import com.winemall.local.components.Components;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import com.winemall.wholeshop.monitoring.MonitoringConfig;
 import java.io.IOException;
 import java.net.URI;
@@ -93,7 +93,7 @@ class ObservabilityIT {
     /// @return its id
     static String buy(MallExtension mall, Map<String, String> headers) {
         var offers = new OfferClient(mall.client(), mall.admin());
-        var customer = CustomerFactory.create(1, mall.admin()).getFirst();
+        var customer = mall.customers().create(1).getFirst();
         var coupon = offers.claim(offers.campaign("Watched", 10), customer);
         var wine = offers.wine("Watched", 1000);
         var order =
@@ -142,7 +142,7 @@ class ObservabilityIT {
             for (var service : MALL.components().services()) {
                 int port =
                         service.isGateway()
-                                ? Components.GATEWAY_METRICS_PORT
+                                ? Ports.STANDARD.of(Port.GATEWAY_METRICS)
                                 : service.ports().getFirst();
                 var address = "http://127.0.0.1:" + port + "/actuator/prometheus";
                 var response =

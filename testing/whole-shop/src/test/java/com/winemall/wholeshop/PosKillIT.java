@@ -3,6 +3,7 @@ package com.winemall.wholeshop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.demo.PosDemo;
+import com.winemall.local.ports.Ports;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -39,7 +40,13 @@ class PosKillIT {
         MALL.logIn();
 
         boolean passed =
-                new PosDemo(MALL.client(), MALL.admin(), crash, new PrintWriter(report)).run();
+                new PosDemo(
+                                Ports.STANDARD,
+                                MALL.client(),
+                                MALL.admin(),
+                                crash,
+                                new PrintWriter(report))
+                        .run();
 
         assertThat(passed).as("%s", report).isTrue();
     }

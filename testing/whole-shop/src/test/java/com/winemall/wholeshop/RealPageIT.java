@@ -12,10 +12,10 @@ import com.winemall.browser.Chromium;
 import com.winemall.local.bench.Choice;
 import com.winemall.local.bench.RecordedVisit;
 import com.winemall.local.bench.Sale;
-import com.winemall.local.client.Addresses;
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.CustomerFactory.Login;
 import com.winemall.local.client.OfferClient;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.net.URI;
 import java.time.Instant;
 import java.util.HashSet;
@@ -53,7 +53,7 @@ class RealPageIT {
     @BeforeEach
     void record(Page page) {
         offers = new OfferClient(MALL.client(), MALL.admin());
-        var logins = CustomerFactory.withLogins(2, 2, MALL.admin());
+        var logins = MALL.customers().withLogins(2, 2);
         real = logins.get(0);
         generated = logins.get(1);
         page.onRequest(request -> {
@@ -78,7 +78,7 @@ class RealPageIT {
         assertHeading(page, "You came 1st. One bottle is reserved for you");
         page.getByLabel("old enough to buy alcohol").check();
         click(page, "Pay 39,000 won");
-        page.waitForURL("http://localhost:" + Addresses.PAYMENTS.getPort() + "/**");
+        page.waitForURL(Ports.STANDARD.page(Port.PAYMENTS) + "/**");
         click(page, "Pay");
         assertHeading(page, "Thank you! Your order is confirmed");
         page.waitForCondition(() ->
@@ -106,7 +106,7 @@ class RealPageIT {
         page.locator(".offer-bar .primary").click();
         page.getByLabel("old enough to buy alcohol").check();
         click(page, "Pay 234,000 won");
-        page.waitForURL("http://localhost:" + Addresses.PAYMENTS.getPort() + "/**");
+        page.waitForURL(Ports.STANDARD.page(Port.PAYMENTS) + "/**");
         click(page, "Pay");
         assertHeading(page, "Thank you! Your order is confirmed");
 
@@ -125,7 +125,7 @@ class RealPageIT {
                 const parse = JSON.parse;
                 JSON.parse = (text) => parse(text.replace('"status":"SOLD_OUT"', '"status":"OPEN"'));
                 """);
-        var winner = CustomerFactory.create(1, MALL.admin()).getFirst();
+        var winner = MALL.customers().create(1).getFirst();
         MALL.client()
                 .post("/api/sales/" + sale.id() + "/entries", winner.accessToken(), Map.of())
                 .expect(201);

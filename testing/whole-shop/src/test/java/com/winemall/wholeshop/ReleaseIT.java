@@ -3,12 +3,12 @@ package com.winemall.wholeshop;
 import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient.MallResponse;
 import com.winemall.local.client.OfferClient;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -49,7 +49,7 @@ class ReleaseIT {
                         start.plusSeconds(60).toString());
         var id = post("/api/sales", plan).expect(201).body().get("id").asString();
         var sale = "/api/sales/" + id;
-        var customers = CustomerFactory.create(2, MALL.admin());
+        var customers = MALL.customers().create(2);
         var first = customers.getFirst();
         var waitlisted = customers.getLast();
 
@@ -107,7 +107,7 @@ class ReleaseIT {
                 .untilAsserted(() ->
                         assertThat(get(paid + "/refunds?all=true").findValuesAsString("state"))
                                 .containsExactly("REFUNDED"));
-        var mailbox = new MailboxClient(Addresses.MAILBOX);
+        var mailbox = new MailboxClient(Ports.STANDARD.address(Port.MAILBOX));
         eventually(TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(mailbox.newest(100))
@@ -135,7 +135,7 @@ class ReleaseIT {
                         start.plusSeconds(60).toString());
         var sale = "/api/sales/" + post("/api/sales", plan).expect(201).body().get("id").asString();
         post(sale + "/open", Map.of()).expect(200);
-        var customer = CustomerFactory.create(1, MALL.admin()).getFirst();
+        var customer = MALL.customers().create(1).getFirst();
         var order = payable(enter(sale, customer).expect(201).body());
         MALL.client()
                 .post(

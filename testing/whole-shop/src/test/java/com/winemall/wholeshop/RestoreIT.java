@@ -5,7 +5,6 @@ import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.command.ComponentStopper;
 import java.io.IOException;
@@ -58,7 +57,7 @@ class RestoreIT {
             throws IOException, SQLException {
         var offers = new OfferClient(MALL.client(), MALL.admin());
         var wine = offers.wine("Restored", 1_000_000);
-        var customers = CustomerFactory.create(50, MALL.admin());
+        var customers = MALL.customers().create(50);
         var customer = customers.getFirst();
         var coupon = offers.claim(offers.campaign("Restored", 1), customer);
         try (var backups = new PostgresBackups(directory);

@@ -6,11 +6,11 @@ import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.local.client.Addresses;
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.LedgerClient;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.components.Components;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -79,7 +79,7 @@ class RollIT {
 
     @Test
     void every_order_is_paid_once_while_each_service_loses_an_instance_and_gains_one() {
-        var ledger = new LedgerClient(Addresses.PAYMENTS);
+        var ledger = new LedgerClient(Ports.STANDARD.address(Port.PAYMENTS));
         Components.scalable().forEach(service -> MALL.scaling().scale(service, 2));
         MALL.logIn();
         long capturedBefore = ledger.totals().captured();
@@ -129,7 +129,7 @@ class RollIT {
 
     private SteadyOrders begin() {
         wine = new OfferClient(MALL.client(), MALL.admin()).wine("Rolled", 1_000_000);
-        var customers = CustomerFactory.create(CUSTOMERS, MALL.admin());
+        var customers = MALL.customers().create(CUSTOMERS);
         var orders = SteadyOrders.begin(MALL.client(), customers, wine, RATE);
         awaitMore(orders, BEFORE);
         return orders;

@@ -2,13 +2,15 @@ package com.winemall.wholeshop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.local.client.Addresses;
+import com.winemall.local.client.Administrator;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.MallResponse;
 import com.winemall.local.client.OfferClient;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -48,12 +50,12 @@ final class ShopCalls {
     ShopCalls(MallClient client) {
         this.client = client;
         logIn();
-        this.customers = CustomerFactory.create(CUSTOMERS, admin).iterator();
+        this.customers = new CustomerFactory(Ports.STANDARD, admin).create(CUSTOMERS).iterator();
     }
 
     /// Gets a new token for the administrator, which also counts as a recent login.
     void logIn() {
-        admin = client.login(Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD);
+        admin = client.login(Administrator.EMAIL, Administrator.PASSWORD);
     }
 
     MallClient client() {
@@ -139,7 +141,7 @@ final class ShopCalls {
     }
 
     void awaitEmail(Customer customer, String text) {
-        var mailbox = new MailboxClient(Addresses.MAILBOX);
+        var mailbox = new MailboxClient(Ports.STANDARD.address(Port.MAILBOX));
         withoutErrors()
                 .untilAsserted(() ->
                         assertThat(mailbox.to(customer.email()))

@@ -4,7 +4,6 @@ import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.MallResponse;
 import com.winemall.local.client.OfferClient;
@@ -65,14 +64,13 @@ class SoldOutKillIT {
 
     @Test
     void no_winner_gets_sold_out_and_a_returned_bottle_is_sold_once() throws IOException {
-        var winners = CustomerFactory.create(BOTTLES, MALL.admin());
-        var losers = CustomerFactory.create(LOSERS, MALL.admin());
+        var winners = MALL.customers().create(BOTTLES);
+        var losers = MALL.customers().create(LOSERS);
         var orders = outcomes(click(winners));
         assertThat(orders).doesNotHaveDuplicates().doesNotContain("SOLD_OUT");
         // A gateway that has just started would need longer than a batch's timeout to queue a
         // burst.
-        assertThat(outcomes(click(CustomerFactory.create(LOSERS, MALL.admin()))))
-                .containsOnly("SOLD_OUT");
+        assertThat(outcomes(click(MALL.customers().create(LOSERS)))).containsOnly("SOLD_OUT");
 
         var first = burst(losers, winners);
 

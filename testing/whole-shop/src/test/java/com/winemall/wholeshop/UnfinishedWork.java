@@ -14,9 +14,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Page;
 import com.sun.net.httpserver.HttpServer;
 import com.winemall.browser.Chromium;
-import com.winemall.local.client.Addresses;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -255,7 +256,7 @@ final class UnfinishedWork {
     }
 
     Continuation loginAndApiKey() {
-        var user = CustomerFactory.withLogins(1, 1, shop.admin()).getFirst();
+        var user = new CustomerFactory(Ports.STANDARD, shop.admin()).withLogins(1, 1).getFirst();
         var till = Map.of("name", "Till", "roles", List.of("CELLAR"));
         var key = shop.post("/api/keys", till).expect(201).body().get("key").asString();
         var wine = shop.offers().wine("At the POS", 2);
@@ -320,7 +321,7 @@ final class UnfinishedWork {
     /// A customer adds a passkey, and waits on the page of a release that opens after the update.
     /// Until the payment, the labels are those of the previous release.
     Continuation openPageWithPasskey(Page page) {
-        var user = CustomerFactory.withLogins(1, 0, shop.admin()).getFirst();
+        var user = new CustomerFactory(Ports.STANDARD, shop.admin()).withLogins(1, 0).getFirst();
         var tomorrow = Instant.now().plus(Duration.ofDays(1));
         var wine = shop.offers().wine("Awaited", 1);
         var release = shop.offers().plannedRelease("Awaited", wine, 1, tomorrow, Map.of());
@@ -344,7 +345,7 @@ final class UnfinishedWork {
             assertThat(page.evaluate("window.isOfPreviousVersion")).isEqualTo(true);
             page.getByLabel("old enough to buy alcohol").check();
             click(page, "Pay 39,000 won");
-            page.waitForURL("http://localhost:" + Addresses.PAYMENTS.getPort() + "/**");
+            page.waitForURL(Ports.STANDARD.page(Port.PAYMENTS) + "/**");
             click(page, "Pay");
             assertHeading(page, "Thank you! Your order is confirmed");
 

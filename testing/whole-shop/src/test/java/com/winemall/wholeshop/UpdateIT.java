@@ -10,6 +10,7 @@ import com.winemall.browser.Chromium;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.command.CommandFailedException;
+import com.winemall.local.ports.Ports;
 import com.winemall.wholeshop.GeneratedClient.UnknownFields;
 import com.winemall.wholeshop.UnfinishedWork.Continuation;
 import java.io.IOException;
@@ -109,7 +110,7 @@ class UpdateIT {
 
     private void beginOrders() {
         var wine = shop.offers().wine("Steady", 1_000_000);
-        var customers = CustomerFactory.create(STEADY_CUSTOMERS, shop.admin());
+        var customers = new CustomerFactory(Ports.STANDARD, shop.admin()).create(STEADY_CUSTOMERS);
         orders = SteadyOrders.begin(client, customers, wine, ORDERS_PER_SECOND);
     }
 

@@ -9,9 +9,8 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Request;
 import com.microsoft.playwright.options.LoadState;
 import com.winemall.browser.Chromium;
-import com.winemall.local.client.Addresses;
+import com.winemall.local.client.Administrator;
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.OfferClient;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -75,8 +74,8 @@ class YearOfOrdersIT {
         var ids = fill();
         page.navigate(SHOP + "/console");
         page.evaluate("localStorage.setItem('language', 'en')");
-        page.getByLabel("Email address").fill(Addresses.ADMIN_EMAIL);
-        page.getByLabel("Password").fill(Addresses.ADMIN_PASSWORD);
+        page.getByLabel("Email address").fill(Administrator.EMAIL);
+        page.getByLabel("Password").fill(Administrator.PASSWORD);
         BuyingIT.click(page, "Log in");
         assertThat(page.getByText("Oldest payment")).isVisible();
 
@@ -95,7 +94,7 @@ class YearOfOrdersIT {
     private static Map<String, String> fill() throws SQLException {
         var offers = new OfferClient(MALL.client(), MALL.admin());
         var wine = offers.wine("Year", 10);
-        var customer = CustomerFactory.create(1, MALL.admin()).getFirst();
+        var customer = MALL.customers().create(1).getFirst();
         var release = offers.release("Year", wine, 1);
         post("/api/sales/" + release + "/close", MALL.admin(), Map.of());
         var order = delivered(wine, customer);

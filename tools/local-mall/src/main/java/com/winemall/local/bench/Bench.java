@@ -29,7 +29,7 @@ public final class Bench {
     private final URI gateway;
     private final OfferClient offers;
     private final LedgerClient ledger;
-    private final String admin;
+    private final CustomerFactory customerFactory;
     private final Meter meter;
     private final Load load;
     private final PrintWriter out;
@@ -45,7 +45,7 @@ public final class Bench {
         this.gateway = gateway;
         this.offers = new OfferClient(mall, adminToken);
         this.ledger = ledger;
-        this.admin = adminToken;
+        this.customerFactory = new CustomerFactory(components.ports(), adminToken);
         this.meter = new Meter(components, load, out);
         this.load = load;
         this.out = out;
@@ -122,7 +122,7 @@ public final class Bench {
         long captured = ledger.totals().captured() - before;
         out.printf("    pay to PREPARING   %s%n", paidOrders.latencies());
         out.printf(
-                "    amount captured    %,d won%s%n",
+                "    amount captured    %,d%s%n",
                 captured,
                 captured == expected ? "" : ", but paid orders total %,d".formatted(expected));
         printErrors(client);
@@ -145,7 +145,7 @@ public final class Bench {
                 load.perSecond() == 0 ? "" : ", " + load.perSecond() + " orders per second",
                 warmup);
         out.flush();
-        return CustomerFactory.create(CUSTOMERS, admin);
+        return customerFactory.create(CUSTOMERS);
     }
 
     private List<String> wines(int count) {

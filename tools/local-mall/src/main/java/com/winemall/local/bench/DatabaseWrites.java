@@ -1,6 +1,6 @@
 package com.winemall.local.bench;
 
-import com.winemall.local.components.Components;
+import com.winemall.local.ports.Ports;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -13,8 +13,6 @@ import java.util.concurrent.locks.LockSupport;
 /// @param transactions the number of transactions that have written or locked a row
 record DatabaseWrites(long walBytes, long transactions) {
 
-    private static final String URL =
-            "jdbc:postgresql://127.0.0.1:" + Components.POSTGRES_PORT + "/coupons";
     private static final String QUERY =
             "select pg_current_wal_insert_lsn() - '0/0', pg_snapshot_xmax(pg_current_snapshot())";
 
@@ -23,8 +21,9 @@ record DatabaseWrites(long walBytes, long transactions) {
     private static final int PERIODS_MAX = 200;
 
     /// Waits until background work, such as sending emails, has finished.
-    static DatabaseWrites whenIdle() {
-        try (var connection = DriverManager.getConnection(URL, "coupons", "coupons")) {
+    static DatabaseWrites whenIdle(Ports ports) {
+        try (var connection =
+                DriverManager.getConnection(ports.jdbcUrl("coupons"), "coupons", "coupons")) {
             var earlier = read(connection);
             for (int period = 0; period < PERIODS_MAX; period++) {
                 boolean wasOutboxEmpty = isOutboxEmpty(connection);

@@ -35,10 +35,10 @@ final class Meter {
     ///
     /// @return the scenario's result
     boolean measureUntilIdle(int orders, BooleanSupplier scenario) {
-        var start = DatabaseWrites.whenIdle();
+        var start = DatabaseWrites.whenIdle(components.ports());
         var before = Costs.now(components);
         boolean passed = scenario.getAsBoolean();
-        var end = DatabaseWrites.whenIdle();
+        var end = DatabaseWrites.whenIdle(components.ports());
         var cpu = Costs.now(components).mallSince(before);
         out.printf("    CPU, until idle    %8.2f s per 1,000%n", (double) cpu.toMillis() / orders);
         out.printf(

@@ -77,7 +77,9 @@ public final class SaleBench {
     ///
     /// @param hasWaitlist whether a release has a waitlist; a campaign always has one
     public Plan plan(Sale.Kind kind, int wineCount, boolean hasWaitlist, Visitors visitors) {
-        var customers = CustomerFactory.withLogins(visitors.pages(), visitors.refreshing(), admin);
+        var customers =
+                new CustomerFactory(components.ports(), admin)
+                        .withLogins(visitors.pages(), visitors.refreshing());
         int units = Math.ceilDiv(visitors.pages(), PAGES_PER_UNIT);
         var start = Instant.now().plus(visitors.lead()).truncatedTo(ChronoUnit.SECONDS);
         var name = "Load " + start;

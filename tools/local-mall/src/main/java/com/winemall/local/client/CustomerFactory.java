@@ -1,5 +1,7 @@
 package com.winemall.local.client;
 
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,29 +14,34 @@ public final class CustomerFactory {
     /// A user-service that has just started signs this many tokens well within a request's timeout.
     private static final int PER_REQUEST = 1_000;
 
-    private CustomerFactory() {}
+    private final MallClient userService;
+    private final String admin;
 
-    public static List<Customer> create(int count, String adminToken) {
-        return request(count, 0, adminToken).list(Customer.class);
+    public CustomerFactory(Ports ports, String adminToken) {
+        this.userService = new MallClient(ports.address(Port.USER_SERVICE));
+        this.admin = adminToken;
+    }
+
+    public List<Customer> create(int count) {
+        return request(count, 0).list(Customer.class);
     }
 
     /// Also returns what the users log in with.
     ///
     /// @param logins how many of them, from the first, get a refresh token
-    public static List<Login> withLogins(int count, int logins, String adminToken) {
+    public List<Login> withLogins(int count, int logins) {
         List<Login> created = new ArrayList<>();
         while (created.size() < count) {
             int batchSize = Math.min(PER_REQUEST, count - created.size());
             created.addAll(
-                    request(batchSize, Math.max(0, logins - created.size()), adminToken)
-                            .list(Login.class));
+                    request(batchSize, Math.max(0, logins - created.size())).list(Login.class));
         }
         return created;
     }
 
-    private static MallClient.MallResponse request(int count, int logins, String adminToken) {
-        return new MallClient(Addresses.USER_SERVICE)
-                .post("/local/users", adminToken, Map.of("count", count, "logins", logins))
+    private MallClient.MallResponse request(int count, int logins) {
+        return userService
+                .post("/local/users", admin, Map.of("count", count, "logins", logins))
                 .expect(200, 201);
     }
 

@@ -1,6 +1,7 @@
 package com.winemall.local.client;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.winemall.local.country.Country;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
@@ -26,21 +27,15 @@ public record OrderRequest(
     }
 
     /// Has the order delivered to an invented address in Seoul.
+    public OrderRequest toSampleAddress(int number) {
+        return toSampleAddress(Country.KOREA, number);
+    }
+
+    /// Has the order delivered to an invented address.
     ///
     /// @param number which of five recipients, starting at 0
-    public OrderRequest toSampleAddress(int number) {
-        var address =
-                Map.of(
-                        "recipient",
-                        RECIPIENTS.get(number),
-                        "phone",
-                        "010-0000-100" + number,
-                        "country",
-                        "KR",
-                        "postalCode",
-                        "04524",
-                        "line1",
-                        (101 + number) + " Sejong-daero, Jung-gu, Seoul");
+    public OrderRequest toSampleAddress(Country country, int number) {
+        var address = country.address(RECIPIENTS.get(number), number);
         return withFulfilment(Map.of("type", "DELIVERY", "address", address));
     }
 

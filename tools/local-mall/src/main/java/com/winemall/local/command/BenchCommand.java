@@ -8,10 +8,10 @@ import com.winemall.local.bench.PurchaseBench;
 import com.winemall.local.bench.Sale;
 import com.winemall.local.bench.SaleBench;
 import com.winemall.local.bench.Visitors;
-import com.winemall.local.client.Addresses;
 import com.winemall.local.client.LedgerClient;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.components.Component;
+import com.winemall.local.ports.Port;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -153,9 +153,9 @@ public final class BenchCommand implements Callable<Integer> {
     private boolean benchPurchases(Context context) {
         return new PurchaseBench(
                         context.components(),
-                        Addresses.gateway(context.settings()),
+                        context.ports().address(Port.GATEWAY),
                         new OfferClient(context.mall(), context.adminToken()),
-                        new LedgerClient(Addresses.PAYMENTS),
+                        new LedgerClient(context.ports().address(Port.PAYMENTS)),
                         load(32),
                         spec.commandLine().getOut())
                 .run(requireNonNullElse(warmup, 3000), requireNonNullElse(orders, 1000));
@@ -164,9 +164,9 @@ public final class BenchCommand implements Callable<Integer> {
     private Bench bench(Context context) {
         return new Bench(
                 context.components(),
-                Addresses.gateway(context.settings()),
+                context.ports().address(Port.GATEWAY),
                 context.mall(),
-                new LedgerClient(Addresses.PAYMENTS),
+                new LedgerClient(context.ports().address(Port.PAYMENTS)),
                 context.adminToken(),
                 load(64),
                 spec.commandLine().getOut());

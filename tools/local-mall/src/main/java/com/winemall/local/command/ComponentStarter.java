@@ -189,11 +189,13 @@ public final class ComponentStarter {
             for (int port : component.ports().stream().filter(it -> !Probe.isFree(it)).toList()) {
                 boolean canMove = component.isGateway() && port == component.ports().getFirst();
                 problems.add(
-                        "Another process is using port %d, which %s needs. Stop it%s."
+                        "Another process is using port %d, which %s needs. Stop it, or %s."
                                 .formatted(
                                         port,
                                         component.name(),
-                                        canMove ? ", or choose another port with --port" : ""));
+                                        canMove
+                                                ? "choose other ports with --port or --port-offset"
+                                                : "restart the mall with down and up"));
             }
         }
         if (!problems.isEmpty()) {

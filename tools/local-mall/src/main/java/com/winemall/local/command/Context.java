@@ -1,26 +1,30 @@
 package com.winemall.local.command;
 
-import com.winemall.local.client.Addresses;
+import com.winemall.local.client.Administrator;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.components.Component;
 import com.winemall.local.components.Components;
 import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Settings;
-import java.nio.file.Path;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.util.List;
 
-/// The mall of this project directory, with the settings of its last start.
+/// The mall of this [Invocation], with the settings of its last start.
 record Context(MallHome home, Settings settings, Components components) {
 
     static Context current() {
-        var home =
-                MallHome.of(Path.of(System.getProperty("winemall.project", ".")).toAbsolutePath());
+        var home = Invocation.home();
         var settings = Settings.load(home).orElse(Settings.DEFAULT);
         return new Context(home, settings, new Components(home, settings));
     }
 
     Context with(Settings other) {
         return new Context(home, other, new Components(home, other));
+    }
+
+    Ports ports() {
+        return settings.ports();
     }
 
     Component component(String name) {
@@ -43,7 +47,8 @@ record Context(MallHome home, Settings settings, Components components) {
 
     void requireRunning() {
         if (!component("gateway").isReady()) {
-            throw new CommandFailedException("The mall is not running; start it with ./mall up");
+            throw new CommandFailedException(
+                    "The mall is not running; start it with " + Invocation.command("up"));
         }
     }
 
@@ -54,7 +59,8 @@ record Context(MallHome home, Settings settings, Components components) {
         }
         if (!components.areSeparate()) {
             throw new CommandFailedException(
-                    "The services run in one process; use ./mall up --separate for one process per service");
+                    "The services run in one process; use %s for one process per service"
+                            .formatted(Invocation.command("up --separate")));
         }
         if (!Components.scalable().contains(service)) {
             throw new CommandFailedException(
@@ -68,10 +74,10 @@ record Context(MallHome home, Settings settings, Components components) {
     /// A client of the gateway.
     MallClient mall() {
         requireRunning();
-        return new MallClient(Addresses.gateway(settings));
+        return new MallClient(ports().address(Port.GATEWAY));
     }
 
     String adminToken() {
-        return mall().withRetries().login(Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD);
+        return mall().withRetries().login(Administrator.EMAIL, Administrator.PASSWORD);
     }
 }

@@ -1,6 +1,6 @@
 package com.winemall.local.command;
 
-import com.winemall.local.client.Addresses;
+import com.winemall.local.client.Administrator;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.LedgerClient;
@@ -23,6 +23,8 @@ import com.winemall.local.demo.ReleaseDemo;
 import com.winemall.local.demo.ReplenishmentDemo;
 import com.winemall.local.demo.SoakDemo;
 import com.winemall.local.demo.VerifyBallotScript;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -61,12 +63,12 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(
             names = "--mailbox",
             description = "Mailbox URL, with --gateway (default: ${DEFAULT-VALUE}).")
-    URI mailbox = Addresses.MAILBOX;
+    URI mailbox = Ports.STANDARD.address(Port.MAILBOX);
 
     @Option(
             names = "--payments",
             description = "Payment simulator URL, with --gateway (default: ${DEFAULT-VALUE}).")
-    URI payments = Addresses.PAYMENTS;
+    URI payments = Ports.STANDARD.address(Port.PAYMENTS);
 
     @Option(
             names = "--payment-window",
@@ -75,16 +77,16 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Option(
             names = "--admin-email",
-            defaultValue = "${env:WINEMALL_ADMIN_EMAIL:-" + Addresses.ADMIN_EMAIL + "}",
+            defaultValue = "${env:WINEMALL_ADMIN_EMAIL:-" + Administrator.EMAIL + "}",
             description =
                     "Administrator email address, with --gateway (default: WINEMALL_ADMIN_EMAIL).")
-    String adminEmail = Addresses.ADMIN_EMAIL;
+    String adminEmail = Administrator.EMAIL;
 
     @Option(
             names = "--admin-password",
-            defaultValue = "${env:WINEMALL_ADMIN_PASSWORD:-" + Addresses.ADMIN_PASSWORD + "}",
+            defaultValue = "${env:WINEMALL_ADMIN_PASSWORD:-" + Administrator.PASSWORD + "}",
             description = "Administrator password (default: WINEMALL_ADMIN_PASSWORD).")
-    String adminPassword = Addresses.ADMIN_PASSWORD;
+    String adminPassword = Administrator.PASSWORD;
 
     @Spec CommandSpec spec;
 
@@ -97,17 +99,20 @@ public final class DemoCommand implements Callable<Integer> {
         }
         var context = Context.current();
         var token = context.adminToken();
+        var ports = context.ports();
+        mailbox = ports.address(Port.MAILBOX);
+        payments = ports.address(Port.PAYMENTS);
         boolean passed;
         try (var settings = DemoSettings.withShortWindow(context, out())) {
             passed =
                     run(
                             context.mall(),
                             token,
-                            count -> CustomerFactory.create(count, token),
+                            new CustomerFactory(ports, token)::create,
                             settings.paymentWindow());
         }
         int code = verdict(passed);
-        out().println("Inject faults while customers order: " + Addresses.FAULT_PANEL);
+        out().println("Inject faults while customers order: " + ports.page(Port.FAULTS));
         return code;
     }
 
@@ -135,7 +140,9 @@ public final class DemoCommand implements Callable<Integer> {
                             + "deliveries, backorders are filled and ads resume.")
     int replenishment() throws InterruptedException {
         var context = Context.current();
-        return verdict(new ReplenishmentDemo(context.mall(), context.adminToken(), out()).run());
+        return verdict(
+                new ReplenishmentDemo(context.ports(), context.mall(), context.adminToken(), out())
+                        .run());
     }
 
     @Command(
@@ -148,7 +155,14 @@ public final class DemoCommand implements Callable<Integer> {
         var admin = context.adminToken();
         boolean passed;
         try (var settings = DemoSettings.withWindow(context, RELEASE_PAYMENT_WINDOW, out())) {
-            passed = new ReleaseDemo(context.mall(), admin, settings.paymentWindow(), out()).run();
+            passed =
+                    new ReleaseDemo(
+                                    context.ports(),
+                                    context.mall(),
+                                    admin,
+                                    settings.paymentWindow(),
+                                    out())
+                            .run();
         }
         return verdict(passed);
     }
@@ -160,7 +174,8 @@ public final class DemoCommand implements Callable<Integer> {
                             + " waitlist in order.")
     int coupons() throws InterruptedException {
         var context = Context.current();
-        return verdict(new CouponDemo(context.mall(), context.adminToken(), out()).run());
+        return verdict(
+                new CouponDemo(context.ports(), context.mall(), context.adminToken(), out()).run());
     }
 
     @Command(
@@ -173,9 +188,9 @@ public final class DemoCommand implements Callable<Integer> {
         return verdict(
                 new PickupDemo(
                                 context.mall(),
-                                new MailboxClient(Addresses.MAILBOX),
+                                new MailboxClient(context.ports().address(Port.MAILBOX)),
                                 admin,
-                                CustomerFactory.create(1, admin).getFirst(),
+                                new CustomerFactory(context.ports(), admin).create(1).getFirst(),
                                 context.settings(),
                                 out())
                         .run());
@@ -190,8 +205,9 @@ public final class DemoCommand implements Callable<Integer> {
         var context = Context.current();
         return verdict(
                 new AllocationDemo(
+                                context.ports(),
                                 context.mall(),
-                                new MailboxClient(Addresses.MAILBOX),
+                                new MailboxClient(context.ports().address(Port.MAILBOX)),
                                 context.adminToken(),
                                 () -> crash(context, "order-service"),
                                 out())
@@ -210,9 +226,7 @@ public final class DemoCommand implements Callable<Integer> {
         var admin = context.adminToken();
         boolean passed;
         try (var _ = DemoSettings.withProductionLimits(context, out())) {
-            passed =
-                    new BotsDemo(Addresses.gateway(context.settings()), admin, verifier, out())
-                            .run();
+            passed = new BotsDemo(context.ports(), admin, verifier, out()).run();
         }
         return verdict(passed);
     }
@@ -225,7 +239,9 @@ public final class DemoCommand implements Callable<Integer> {
     int pos() throws InterruptedException {
         var context = Context.current();
         Runnable crash = () -> crash(context, "product-service");
-        return verdict(new PosDemo(context.mall(), context.adminToken(), crash, out()).run());
+        return verdict(
+                new PosDemo(context.ports(), context.mall(), context.adminToken(), crash, out())
+                        .run());
     }
 
     @Command(
@@ -236,7 +252,10 @@ public final class DemoCommand implements Callable<Integer> {
     int invoices() throws InterruptedException {
         var context = Context.current();
         Runnable crash = () -> crash(context, "order-service");
-        return verdict(new InvoicesDemo(context.mall(), context.adminToken(), crash, out()).run());
+        return verdict(
+                new InvoicesDemo(
+                                context.ports(), context.mall(), context.adminToken(), crash, out())
+                        .run());
     }
 
     @Command(
@@ -254,6 +273,7 @@ public final class DemoCommand implements Callable<Integer> {
         var instances = context.components().instances("order-service");
         return verdict(
                 new BallotDemo(
+                                context.ports(),
                                 context.mall(),
                                 context.adminToken(),
                                 new VerifyBallotScript(context.home().project()),
@@ -289,14 +309,16 @@ public final class DemoCommand implements Callable<Integer> {
                         .toList();
         if (extraInstances.isEmpty() || rounds < SoakDemo.ROUNDS_MIN || !JvmUsage.isAvailable()) {
             throw new CommandFailedException(
-                    "This demo needs Linux, at least %d rounds, and ./mall up --instances 2"
-                            .formatted(SoakDemo.ROUNDS_MIN));
+                    "This demo needs Linux, at least %d rounds, and %s"
+                            .formatted(
+                                    SoakDemo.ROUNDS_MIN, Invocation.command("up --instances 2")));
         }
         victims.addAll(extraInstances);
         var survivors =
                 components.services().stream().filter(it -> !extraInstances.contains(it)).toList();
         return verdict(
                 new SoakDemo(
+                                context.ports(),
                                 context.mall(),
                                 context.adminToken(),
                                 victims,

@@ -9,14 +9,17 @@ import com.winemall.local.components.ProcessCost;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -25,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// `./mall`: the whole shop on one machine.
 @Command(
         name = "mall",
-        description = "Run WineMall on one machine.",
+        description = "Run WineMall on one machine, to try it or to develop against it.",
         mixinStandardHelpOptions = true,
         scope = CommandLine.ScopeType.INHERIT,
         subcommands = {
@@ -58,6 +61,10 @@ public final class Mall {
     @Spec CommandSpec spec;
 
     public static void main(String[] arguments) {
+        System.exit(commandLine().execute(arguments));
+    }
+
+    static CommandLine commandLine() {
         var commandLine =
                 new CommandLine(new Mall())
                         .registerConverter(Duration.class, Mall::duration)
@@ -66,7 +73,21 @@ public final class Mall {
         var commands = commandLine.getCommandSpec();
         COMMANDS.forEach(name -> commands.addSubcommand(name, commands.removeSubcommand(name)));
         commands.usageMessage().synopsisSubcommandLabel("COMMAND");
-        System.exit(commandLine.execute(arguments));
+        // Added after the commands are sorted, because each would inherit it a second time.
+        var data =
+                OptionSpec.builder("--data")
+                        .type(Path.class)
+                        .paramLabel("DIRECTORY")
+                        .description(
+                                "Data directory (default: .winemall in a checkout, otherwise"
+                                        + " ~/.local/share/winemall).")
+                        .scopeType(CommandLine.ScopeType.INHERIT)
+                        .build();
+        commands.addOption(data);
+        return commandLine.setExecutionStrategy(parsed -> {
+            Optional.<Path>ofNullable(data.getValue()).ifPresent(Invocation::useData);
+            return new CommandLine.RunLast().execute(parsed);
+        });
     }
 
     /// Prints a [CommandFailedException], which the user can solve, as one line; anything else is a
@@ -86,10 +107,10 @@ public final class Mall {
         return Duration.parse(text.startsWith("P") ? text : "PT" + text.toUpperCase(Locale.ROOT));
     }
 
-    @Command(description = "Stop the mall. Data is kept in .winemall/.")
+    @Command(description = "Stop the mall, and keep its data.")
     void down() {
         var components = Context.current().components();
-        if (components.all().stream().noneMatch(Component::isRunning)) {
+        if (!components.isAnyRunning()) {
             out().println("The mall is not running.");
             return;
         }
@@ -99,22 +120,24 @@ public final class Mall {
         out().printf("The mall stopped in %.1f s.%n", (System.nanoTime() - startedAt) / 1e9);
     }
 
-    @Command(description = "Show the state, memory and CPU time of each process.")
+    @Command(
+            description = "Show the state, memory and CPU time of each process, and the addresses.")
     void status() {
+        var context = Context.current();
         long totalMemory = 0;
         Set<Long> counted = new HashSet<>();
         out().printf(
-                        "%-22s %-9s %8s %12s %10s %9s%n",
+                        "%-22s %-9s %8s %17s %10s %9s%n",
                         "component", "state", "pid", "port", "memory", "CPU");
-        for (var component : Context.current().components().all()) {
+        for (var component : context.components().all()) {
             var ports = component.ports().stream().map(String::valueOf).collect(joining(","));
             var process = component.process().orElse(null);
             if (process == null) {
-                out().printf("%-22s %-9s %8s %12s%n", component.name(), "stopped", "", ports);
+                out().printf("%-22s %-9s %8s %17s%n", component.name(), "stopped", "", ports);
                 continue;
             }
             out().printf(
-                            "%-22s %-9s %8d %12s ",
+                            "%-22s %-9s %8d %17s ",
                             component.name(), component.state(), process.pid(), ports);
             if (!counted.add(process.pid())) {
                 out().println("  (same process)");
@@ -126,7 +149,10 @@ public final class Mall {
                             "%7d MB %7.1f s%n",
                             cost.residentBytes() / (1024 * 1024), cost.cpu().toMillis() / 1000.0);
         }
-        out().printf("%-22s %41d MB%n", "total", totalMemory / (1024 * 1024));
+        out().printf("%-22s %44d MB%n", "total", totalMemory / (1024 * 1024));
+        if (!counted.isEmpty()) {
+            out().printf("%n%s", AddressList.of(context));
+        }
     }
 
     @Command(description = "Show the log of a service or server.")
@@ -207,7 +233,9 @@ public final class Mall {
         context.requireRunning();
         if (context.components().instances(service).stream().noneMatch(Component::isRunning)) {
             throw new CommandFailedException(
-                    service + " is not running; start it with ./mall start " + service);
+                    service
+                            + " is not running; start it with "
+                            + Invocation.command("start " + service));
         }
         new ServiceScaler(context.home(), context.components(), out()).roll(service);
         out().println(service + " was replaced");
@@ -216,13 +244,13 @@ public final class Mall {
     @Command(
             description =
                     "Create load test customers and write their access tokens to "
-                            + ".winemall/customers.json.")
+                            + "customers.json in the data directory.")
     void customers(@Parameters(paramLabel = "N") int count) {
         if (count < 1 || count > CUSTOMERS_MAX) {
             throw new CommandFailedException("N must be between 1 and " + CUSTOMERS_MAX);
         }
         var context = Context.current();
-        var customers = CustomerFactory.create(count, context.adminToken());
+        var customers = new CustomerFactory(context.ports(), context.adminToken()).create(count);
         var file = context.home().customers();
         JsonMapper.shared().writeValue(file, customers);
         out().printf("%d customers written to %s%n", customers.size(), file);

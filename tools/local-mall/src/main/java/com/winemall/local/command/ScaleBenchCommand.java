@@ -1,10 +1,10 @@
 package com.winemall.local.command;
 
 import com.winemall.embedded.TcpProxy;
-import com.winemall.local.components.Component;
 import com.winemall.local.components.Components;
 import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Settings;
+import com.winemall.local.ports.Port;
 import com.winemall.local.scale.ScaleBench;
 import com.winemall.local.scale.Scenario;
 import java.io.IOException;
@@ -71,7 +71,7 @@ final class ScaleBenchCommand implements Callable<Integer> {
         // An earlier benchmark may have been killed.
         ComponentStopper.stopAll(components);
         MallHome.deleteRecursively(home.logs());
-        try (var postgres = TcpProxy.to(Components.POSTGRES_PORT)) {
+        try (var postgres = TcpProxy.to(components.ports().of(Port.POSTGRES))) {
             configureServices(home, postgres);
             var bench =
                     new ScaleBench(components, postgres, Duration.ofMillis(latency), orders, out);
@@ -93,9 +93,10 @@ final class ScaleBenchCommand implements Callable<Integer> {
                     "--orders must be between %d and %d, and --latency between 0 and %d"
                             .formatted(ORDERS_MIN, ORDERS_MAX, LATENCY_MAX));
         }
-        if (context.components().all().stream().anyMatch(Component::isRunning)) {
+        if (context.components().isAnyRunning()) {
             throw new CommandFailedException(
-                    "This benchmark needs the mall's ports; run ./mall down first");
+                    "This benchmark needs the mall's ports; run %s first"
+                            .formatted(Invocation.command("down")));
         }
     }
 

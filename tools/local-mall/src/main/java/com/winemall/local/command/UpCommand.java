@@ -3,11 +3,14 @@ package com.winemall.local.command;
 import static java.util.function.Function.identity;
 import static java.util.stream.Collectors.toMap;
 
-import com.winemall.local.client.Addresses;
 import com.winemall.local.client.UnexpectedResponseException;
 import com.winemall.local.components.Component;
 import com.winemall.local.components.Components;
+import com.winemall.local.components.Probe;
 import com.winemall.local.components.Settings;
+import com.winemall.local.country.Country;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import com.winemall.local.wines.SampleOrders;
 import com.winemall.local.wines.SampleShop;
 import java.io.IOException;
@@ -20,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -42,8 +46,20 @@ public final class UpCommand implements Runnable {
             description = "Payment window for backorders and waitlist orders, for example 40s.")
     Duration unattendedPaymentWindow = Settings.DEFAULT.unattendedPaymentWindow();
 
-    @Option(names = "--port", description = "Gateway port.")
-    int port = Settings.DEFAULT.port();
+    @Option(names = "--port", description = "Gateway port (default: 8080, plus the offset).")
+    @Nullable Integer port;
+
+    @Option(
+            names = "--port-offset",
+            description = "Add this number to all ports: with 1000, the shop is at port 9080.")
+    int portOffset;
+
+    @Option(
+            names = "--country",
+            description =
+                    "Country of a new mall, such as FR, DE or US, which sets its currency and"
+                            + " language (default: KR).")
+    @Nullable String country;
 
     @Option(
             names = "--limits",
@@ -76,13 +92,7 @@ public final class UpCommand implements Runnable {
         long startedAt = System.nanoTime();
         var out = spec.commandLine().getOut();
         var before = Context.current();
-        var context = before.with(settings());
-        if (fresh || !context.settings().equals(before.settings())) {
-            stopOld(
-                    before.components(),
-                    context.settings().port() != before.settings().port(),
-                    out);
-        }
+        var context = stopOld(before, settings(before), out);
         if (fresh) {
             context.home().deleteData();
         }
@@ -97,6 +107,7 @@ public final class UpCommand implements Runnable {
                     printAddresses(context, out, (System.nanoTime() - startedAt) / 1e9);
                 };
         ComponentStarter.requireFreePorts(context.components().all());
+        printReplacedPorts(context.ports(), out);
         if (foreground) {
             Foreground.run(open, () -> stop(starter, context.components()));
         } else {
@@ -139,11 +150,14 @@ public final class UpCommand implements Runnable {
             PrintWriter out) {
         starter.cancel();
         if (components.services().stream().anyMatch(Component::isRunning)) {
-            out.println(
+            out.printf(
                     """
-                    Startup is incomplete. Other processes are still running: ./mall status lists them,
-                    ./mall up retries, ./mall down stops them.\
-                    """);
+                    Startup is incomplete. Other processes are still running: %s lists them,
+                    %s retries, %s stops them.
+                    """,
+                    Invocation.command("status"),
+                    Invocation.command("up"),
+                    Invocation.command("down"));
         } else {
             out.println("Startup failed; stopping the processes that were started");
             ComponentStopper.stop(started);
@@ -151,7 +165,7 @@ public final class UpCommand implements Runnable {
         out.flush();
     }
 
-    private Settings settings() {
+    private Settings settings(Context before) {
         if (!List.of("wide", "production").contains(limits)) {
             throw new CommandFailedException("--limits must be wide or production, not " + limits);
         }
@@ -159,21 +173,57 @@ public final class UpCommand implements Runnable {
             throw new CommandFailedException(
                     "--adult-check must be OFF, ORDER or ACCESS, not " + adultCheck);
         }
-        if (port < 1 || port > 65_535) {
-            throw new CommandFailedException("--port must be between 1 and 65535, not " + port);
-        }
         if (!paymentWindow.isPositive() || !unattendedPaymentWindow.isPositive()) {
             throw new CommandFailedException(
                     "--payment-window and --unattended-payment-window must be positive");
         }
-        return new Settings(
-                port,
-                paymentWindow,
-                unattendedPaymentWindow,
-                limits,
-                adultCheck,
-                !separate && instances == 1,
-                scale());
+        return Settings.DEFAULT
+                .withPorts(ports())
+                .with()
+                .country(country(before))
+                .paymentWindow(paymentWindow)
+                .unattendedPaymentWindow(unattendedPaymentWindow)
+                .limits(limits)
+                .adultCheck(adultCheck)
+                .oneProcess(!separate && instances == 1)
+                .scale(scale())
+                .build();
+    }
+
+    private Ports ports() {
+        if (portOffset < 0 || portOffset > Ports.OFFSET_MAX) {
+            throw new CommandFailedException(
+                    "--port-offset must be between 0 and %d, not %d"
+                            .formatted(Ports.OFFSET_MAX, portOffset));
+        }
+        if (port == null) {
+            return Ports.movedBy(portOffset);
+        }
+        if (port < 1 || port > 65_535) {
+            throw new CommandFailedException("--port must be between 1 and 65535, not " + port);
+        }
+        return new Ports(port, portOffset, Map.of());
+    }
+
+    /// A mall keeps its country, because its stored amounts are in that currency.
+    private String country(Context before) {
+        boolean isNew = fresh || Files.notExists(before.home().data().resolve("postgres"));
+        var current = isNew ? Settings.DEFAULT.country() : before.settings().country();
+        if (country == null) {
+            return current;
+        }
+        var code = country.toUpperCase(Locale.ROOT);
+        if (!Country.codes().contains(code)) {
+            throw new CommandFailedException(
+                    "Unknown country %s; choose from %s"
+                            .formatted(country, String.join(", ", Country.codes())));
+        }
+        if (!isNew && !code.equals(current)) {
+            throw new CommandFailedException(
+                    "This mall sells in %s. For %s, add --fresh to delete its data, or --data to use another directory."
+                            .formatted(current, code));
+        }
+        return code;
     }
 
     private Map<String, Integer> scale() {
@@ -187,16 +237,37 @@ public final class UpCommand implements Runnable {
                 : Components.scalable().stream().collect(toMap(identity(), _ -> instances));
     }
 
-    /// @param moved whether the gateway's port changes, which other services need to know
-    private void stopOld(Components components, boolean moved, PrintWriter out) {
-        boolean everything = fresh || moved;
-        var old = everything ? components.all() : components.allServices();
-        if (old.stream().anyMatch(Component::isRunning)) {
-            out.println("Settings have changed; stopping the running mall");
-            if (everything) {
-                ComponentStopper.stopAll(components);
-            } else {
-                ComponentStopper.stopServices(components);
+    /// Stops the processes that cannot go on with the wanted settings. The ports are chosen anew
+    /// only if no process is left that knows the old ones.
+    ///
+    /// @return the mall with its new settings
+    private Context stopOld(Context before, Settings wanted, PrintWriter out) {
+        var old = before.components();
+        boolean keepsPorts =
+                !fresh && old.isAnyRunning() && wanted.ports().equals(before.ports().requested());
+        if (!keepsPorts) {
+            if (old.isAnyRunning()) {
+                out.println("Settings have changed; stopping the running mall");
+                ComponentStopper.stopAll(old);
+            }
+            return before.with(wanted.withPorts(wanted.ports().replacingTaken(Probe::isFree)));
+        }
+        var settings = wanted.withPorts(before.ports());
+        if (!settings.equals(before.settings())
+                && old.allServices().stream().anyMatch(Component::isRunning)) {
+            out.println("Settings have changed; stopping the running services");
+            ComponentStopper.stopServices(old);
+        }
+        return before.with(settings);
+    }
+
+    private static void printReplacedPorts(Ports ports, PrintWriter out) {
+        for (var port : Port.values()) {
+            int requested = ports.requested().of(port);
+            if (ports.of(port) != requested) {
+                out.printf(
+                        "  %-22s uses port %d, because %d is taken%n",
+                        port.label(1), ports.of(port), requested);
             }
         }
     }
@@ -209,9 +280,13 @@ public final class UpCommand implements Runnable {
             return;
         }
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var shop = new SampleShop(context.mall(), context.adminToken(), Clock.systemUTC(), out);
+            var country = new Country(context.settings().country());
+            var shop =
+                    new SampleShop(
+                            context.mall(), context.adminToken(), country, Clock.systemUTC(), out);
             // The first orders mostly wait for Kafka, so they run while the wines are loading.
-            threads.execute(() -> addOrders(new SampleOrders(context.mall(), shop::wineId), out));
+            threads.execute(
+                    () -> addOrders(new SampleOrders(context.mall(), country, shop::wineId), out));
             shop.fill();
             shop.addAboutPage();
             Files.createFile(marker);
@@ -234,38 +309,22 @@ public final class UpCommand implements Runnable {
     }
 
     private static void printAddresses(Context context, PrintWriter out, double seconds) {
-        int gateway = context.settings().port();
         out.printf(
                 """
 
                 The mall is open: ready after %.1f s.
 
-                  shop              http://localhost:%d
-                  console           http://localhost:%d/console
-                  API               http://localhost:%d/docs
-                  mailbox           http://localhost:%d
-                  supplier          http://localhost:%d/production-orders
-                  payments          http://localhost:%d/ledger
-                  fault injection   %s
-                  administrator     %s / %s
-                  Redis server      %s
-
+                %s
                   See a stock rollback: open the fault injection page, and press "Fail the coupon step".
 
-                  payment window: %s; next: ./mall status, ./mall demo, ./mall down
+                  payment window: %s; next: %s, %s, %s
                 """,
                 seconds,
-                gateway,
-                gateway,
-                gateway,
-                Addresses.MAILBOX.getPort(),
-                Addresses.SUPPLIER.getPort(),
-                Addresses.PAYMENTS.getPort(),
-                Addresses.FAULT_PANEL,
-                Addresses.ADMIN_EMAIL,
-                Addresses.ADMIN_PASSWORD,
-                context.components().redisVersion(),
-                format(context.settings().paymentWindow()));
+                AddressList.of(context),
+                format(context.settings().paymentWindow()),
+                Invocation.command("status"),
+                Invocation.command("demo"),
+                Invocation.command("down"));
         out.flush();
     }
 

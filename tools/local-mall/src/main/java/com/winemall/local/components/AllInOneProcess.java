@@ -1,5 +1,7 @@
 package com.winemall.local.components;
 
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -12,17 +14,15 @@ import java.util.function.Supplier;
 /// starts, so it can be restarted with other settings.
 final class AllInOneProcess {
 
-    /// The port of `com.winemall.allinone.ControlServer`.
-    static final int CONTROL_PORT = 8087;
-
-    private static final String SERVICES = InstanceRegistry.address(CONTROL_PORT) + "/services/";
-
     private final MallHome home;
+    private final String services;
     private final Component process;
     private final Supplier<List<String>> settings;
 
-    AllInOneProcess(MallHome home, Component process, Supplier<List<String>> settings) {
+    AllInOneProcess(
+            MallHome home, Ports ports, Component process, Supplier<List<String>> settings) {
         this.home = home;
+        this.services = ports.address(Port.CONTROL) + "/services/";
         this.process = process;
         this.settings = settings;
     }
@@ -46,7 +46,7 @@ final class AllInOneProcess {
     void restart(String service) {
         writeSettings();
         try {
-            Probe.send("PUT", SERVICES + service);
+            Probe.send("PUT", services + service);
         } catch (IOException e) {
             throw new UncheckedIOException(service + " cannot be restarted", e);
         }
@@ -55,7 +55,7 @@ final class AllInOneProcess {
     /// `STARTING`, `READY`, `NOT_READY` or `FAILED`.
     String state(String service) {
         try {
-            return Probe.send("GET", SERVICES + service);
+            return Probe.send("GET", services + service);
         } catch (ConnectException _) {
             return "STARTING";
         } catch (IOException _) {

@@ -1,6 +1,8 @@
 package com.winemall.local.components;
 
 import com.winemall.embedded.RedisServer;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,12 +17,6 @@ import java.util.stream.Stream;
 /// All components of the mall, in the order in which they are started.
 public final class Components {
 
-    public static final int MAILBOX_PORT = 8025;
-    public static final int SUPPLIER_PORT = 8090;
-    public static final int PAYMENTS_PORT = 8091;
-    public static final int FAULT_PANEL_PORT = 8092;
-    public static final int BEACON_PORT = 8093;
-
     /// The name of the component on whose page the others can be killed.
     public static final String FAULT_PANEL = "faults";
 
@@ -28,17 +24,11 @@ public final class Components {
     private static final String FAULT_PANEL_MAIN = "com.winemall.local.faults.FaultPanelMain";
 
     /// The maximum number of a service's instances. While they are replaced there is one more.
-    public static final int INSTANCES_MAX = 3;
+    public static final int INSTANCES_MAX = Port.INSTANCES - 1;
 
     private static final String NUMBER = "#";
 
     private static final String ALL_IN_ONE = "all-in-one";
-
-    public static final int GATEWAY_METRICS_PORT = MallService.gatewayMetricsPort(1);
-    public static final int POSTGRES_PORT = PostgresComponent.PORT;
-    public static final int REDIS_PORT = 16379;
-    public static final int KAFKA_PORT = 19092;
-    private static final int KAFKA_CONTROLLER_PORT = 19093;
 
     /// The simulators of SES, the supplier and the beacon.
     private static final String SIMULATORS = "simulators";
@@ -47,6 +37,7 @@ public final class Components {
 
     private final MallHome home;
     private final Settings settings;
+    private final Ports ports;
     private final InstanceRegistry registry;
     private final JvmLauncher launcher;
     private final List<Component> infrastructure;
@@ -62,35 +53,36 @@ public final class Components {
     public Components(MallHome home, Settings settings, boolean usesStartCaches) {
         this.home = home;
         this.settings = settings;
+        this.ports = settings.ports();
         this.registry = new InstanceRegistry(home);
         this.launcher = new JvmLauncher(home, settings, usesStartCaches, registry, this::isRunning);
         this.faultPanel = faultPanelComponent();
-        var gateway = InstanceRegistry.address(settings.port());
+        var gateway = ports.address(Port.GATEWAY);
         this.infrastructure =
                 List.of(
-                        new PostgresComponent(home),
+                        new PostgresComponent(home, ports.of(Port.POSTGRES)),
                         kafka(),
                         redis(),
                         simulators(
                                 SIMULATORS,
-                                List.of(MAILBOX_PORT, SUPPLIER_PORT, BEACON_PORT),
-                                "--beacon-port=" + BEACON_PORT,
-                                "--mailbox-port=" + MAILBOX_PORT,
+                                List.of(Port.MAILBOX, Port.SUPPLIER, Port.BEACON),
+                                "--beacon-port=" + ports.of(Port.BEACON),
+                                "--mailbox-port=" + ports.of(Port.MAILBOX),
                                 "--feedback-to=" + gateway + "/api/ses/notifications",
-                                "--supplier-port=" + SUPPLIER_PORT,
+                                "--supplier-port=" + ports.of(Port.SUPPLIER),
                                 "--deliveries-to=" + gateway + "/api/supplier/deliveries"),
                         simulators(
                                 PAYMENTS,
-                                List.of(PAYMENTS_PORT),
-                                "--payments-port=" + PAYMENTS_PORT,
+                                List.of(Port.PAYMENTS),
+                                "--payments-port=" + ports.of(Port.PAYMENTS),
                                 "--notifications-to=" + gateway + "/api/payments/notifications"));
         if (settings.oneProcess()) {
             var process = jvm(ALL_IN_ONE, List.of(), launcher::allInOne, () -> true);
-            var allInOne = new AllInOneProcess(home, process, launcher::allInOneSettings);
+            var allInOne = new AllInOneProcess(home, ports, process, launcher::allInOneSettings);
             for (var service : MallService.values()) {
                 services.put(
                         service.id,
-                        new ServiceInOneProcess(service.id, ports(service, 1), allInOne));
+                        new ServiceInOneProcess(service.id, portsOf(service, 1), allInOne));
             }
             return;
         }
@@ -100,6 +92,10 @@ public final class Components {
                 services.put(component.name(), component);
             }
         }
+    }
+
+    public Ports ports() {
+        return ports;
     }
 
     /// The servers that the services need.
@@ -172,6 +168,10 @@ public final class Components {
                 .toList();
     }
 
+    public boolean isAnyRunning() {
+        return all().stream().anyMatch(Component::isRunning);
+    }
+
     /// All configured instances of all services, and further ones that still run.
     public List<Component> allServices() {
         return services.values().stream()
@@ -212,15 +212,17 @@ public final class Components {
     }
 
     private Component kafka() {
+        int port = ports.of(Port.KAFKA);
+        int controller = ports.of(Port.KAFKA_CONTROLLER);
         return jvm(
                 "kafka",
-                List.of(KAFKA_PORT, KAFKA_CONTROLLER_PORT),
+                List.of(port, controller),
                 () ->
                         launcher.kafka(
                                 home.data().resolve("kafka").toString(),
-                                Integer.toString(KAFKA_PORT),
-                                Integer.toString(KAFKA_CONTROLLER_PORT)),
-                () -> Probe.isListening(KAFKA_PORT));
+                                Integer.toString(port),
+                                Integer.toString(controller)),
+                () -> Probe.isListening(port));
     }
 
     /// The product and version of the component `redis`, such as `Valkey 9.1.0`.
@@ -233,53 +235,51 @@ public final class Components {
     }
 
     private Component redis() {
+        int port = ports.of(Port.REDIS);
         return new ProcessComponent(
                 home,
                 "redis",
-                List.of(REDIS_PORT),
+                List.of(port),
                 () -> {
                     var server =
                             RedisServer.start(
                                     home.binaries().resolve("redis"),
                                     redisData(),
-                                    REDIS_PORT,
+                                    port,
                                     home.log("redis"));
                     return ProcessHandle.of(server.pid()).orElseThrow();
                 },
-                () -> Probe.isListening(REDIS_PORT));
+                () -> Probe.isListening(port));
     }
 
     private Component faultPanelComponent() {
+        int port = ports.of(Port.FAULTS);
         return jvm(
                 FAULT_PANEL,
-                List.of(FAULT_PANEL_PORT),
+                List.of(port),
                 () ->
                         launcher.local(
                                 FAULT_PANEL_MAIN,
                                 home.project().toString(),
                                 home.directory().toString(),
-                                Integer.toString(FAULT_PANEL_PORT)),
-                () -> Probe.isListening(FAULT_PANEL_PORT));
+                                Integer.toString(port)),
+                () -> Probe.isListening(port));
     }
 
     /// A process that runs some of the simulators.
-    private Component simulators(String name, List<Integer> ports, String... arguments) {
+    private Component simulators(String name, List<Port> used, String... arguments) {
         return jvm(
                 name,
-                ports,
+                used.stream().map(ports::of).toList(),
                 () -> launcher.simulators(arguments),
-                () ->
-                        ports.stream()
-                                .allMatch(port ->
-                                        Probe.responds(
-                                                InstanceRegistry.address(port) + "/health")));
+                () -> used.stream().allMatch(it -> Probe.responds(ports.address(it) + "/health")));
     }
 
     private Component service(MallService service, int instance) {
-        int port = launcher.port(service, instance);
+        int port = ports.of(service.port, instance);
         return jvm(
                 name(service.id, instance),
-                ports(service, instance),
+                portsOf(service, instance),
                 () -> launcher.service(service, instance),
                 () ->
                         Probe.responds(
@@ -287,25 +287,25 @@ public final class Components {
     }
 
     /// The gateway also stands for the port on which the one process reports its services.
-    private List<Integer> ports(MallService service, int instance) {
-        int port = launcher.port(service, instance);
+    private List<Integer> portsOf(MallService service, int instance) {
+        int port = ports.of(service.port, instance);
         if (service != MallService.GATEWAY) {
             return List.of(port);
         }
-        int metrics = MallService.gatewayMetricsPort(instance);
+        int metrics = ports.of(Port.GATEWAY_METRICS, instance);
         return settings.oneProcess()
-                ? List.of(port, metrics, AllInOneProcess.CONTROL_PORT)
+                ? List.of(port, metrics, ports.of(Port.CONTROL))
                 : List.of(port, metrics);
     }
 
     /// @param command the supplier of the `java` arguments, called at each start
     private Component jvm(
             String name,
-            List<Integer> ports,
+            List<Integer> numbers,
             Supplier<List<String>> command,
             BooleanSupplier ready) {
         return new ProcessComponent(
-                home, name, ports, () -> launcher.start(name, command.get()), ready);
+                home, name, numbers, () -> launcher.start(name, command.get()), ready);
     }
 
     /// Whether a process of this module runs, perhaps from an older build.

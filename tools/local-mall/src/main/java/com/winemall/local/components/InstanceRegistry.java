@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Properties;
 
@@ -27,27 +26,16 @@ final class InstanceRegistry {
     /// Replaces the addresses of one service.
     void put(String service, List<Integer> ports) {
         var lines = new Properties();
-        try {
-            if (Files.exists(file)) {
-                try (var old = Files.newBufferedReader(file)) {
-                    lines.load(old);
-                }
+        if (Files.exists(file)) {
+            try (var old = Files.newBufferedReader(file)) {
+                lines.load(old);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
-            lines.setProperty(
-                    service, ports.stream().map(InstanceRegistry::address).collect(joining(",")));
-            // Atomic: the gateway reads either the old or the new file.
-            var temporary = file.resolveSibling(file.getFileName() + ".new");
-            try (var out = Files.newBufferedWriter(temporary)) {
-                lines.store(out, null);
-            }
-            Files.move(
-                    temporary,
-                    file,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
+        lines.setProperty(
+                service, ports.stream().map(InstanceRegistry::address).collect(joining(",")));
+        MallHome.replace(file, out -> lines.store(out, null));
     }
 
     static String address(int port) {

@@ -1,6 +1,8 @@
 package com.winemall.local.components;
 
 import com.sun.management.OperatingSystemMXBean;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -29,6 +31,7 @@ final class JvmLauncher {
 
     private final MallHome home;
     private final Settings settings;
+    private final Ports ports;
     private final boolean usesStartCaches;
     private final InstanceRegistry registry;
     private final Predicate<String> isRunning;
@@ -43,6 +46,7 @@ final class JvmLauncher {
             Predicate<String> isRunning) {
         this.home = home;
         this.settings = settings;
+        this.ports = settings.ports();
         this.usesStartCaches = usesStartCaches;
         this.registry = registry;
         this.isRunning = isRunning;
@@ -80,6 +84,7 @@ final class JvmLauncher {
         var command = cached("all-in-one", allInOneOptions());
         command.add("-Dlogback.configurationFile=logback-files.xml");
         command.add("-Dwinemall.logs=" + home.logs());
+        command.add("-Dall-in-one.control-port=" + ports.of(Port.CONTROL));
         command.add(app(ALL_IN_ONE).mainClass());
         command.add("@" + AllInOneProcess.settingsFile(home));
         return command;
@@ -96,7 +101,7 @@ final class JvmLauncher {
         var command = cached("simulators", simulatorsOptions());
         command.add(app(SIMULATORS).mainClass());
         command.add("--data=" + home.data());
-        command.add("--local-bar=" + LocalBar.write(home, settings.port()));
+        command.add("--local-bar=" + LocalBar.write(home, ports));
         command.addAll(List.of(arguments));
         return command;
     }
@@ -152,16 +157,10 @@ final class JvmLauncher {
         List<String> lines = new ArrayList<>(commonSettings());
         for (var service : MallService.values()) {
             var prefix = "--" + service.id + ":";
-            lines.add(prefix + "server.port=" + port(service, 1));
+            lines.add(prefix + "server.port=" + ports.of(service.port));
             lines.add(prefix + "winemall.messaging.instance-id=" + service.id + "-1");
         }
         return lines;
-    }
-
-    int port(MallService service, int instance) {
-        return service == MallService.GATEWAY && instance == 1
-                ? settings.port()
-                : service.port(instance);
     }
 
     List<String> service(MallService service, int instance) {
@@ -169,8 +168,8 @@ final class JvmLauncher {
         var command =
                 options(service.id, List.of("-Xmx" + service.heapMegabytes + "m"), app.classPath());
         command.add(app.mainClass());
-        command.add("--server.port=" + port(service, instance));
-        command.add("--winemall.metrics.port=" + MallService.gatewayMetricsPort(instance));
+        command.add("--server.port=" + ports.of(service.port, instance));
+        command.add("--winemall.metrics.port=" + ports.of(Port.GATEWAY_METRICS, instance));
         command.add("--winemall.messaging.instance-id=" + service.id + "-" + instance);
         command.addAll(commonSettings());
         command.addAll(serviceAddresses(service));
@@ -183,6 +182,9 @@ final class JvmLauncher {
         command.add(
                 "--spring.profiles.active="
                         + (settings.hasProductionLimits() ? "local" : "local,wide-limits"));
+        command.add(
+                "--spring.config.additional-location=file:"
+                        + ServiceDefaults.write(home, settings));
         command.add("--server.address=127.0.0.1");
         command.add("--winemall.web.drain=" + DRAIN);
         // Kafka starts at the same time. A service that did not wait for it would create no topics.
@@ -195,34 +197,34 @@ final class JvmLauncher {
         command.add("--winemall.shop.adult-check=" + settings.adultCheck());
         // An argument would override the variable, which the services inherit.
         if (System.getenv("WINEMALL_SHOP_URL") == null) {
-            command.add("--winemall.shop.url=http://localhost:" + settings.port());
+            command.add("--winemall.shop.url=" + ports.page(Port.GATEWAY));
         }
         command.add("--winemall.instances.file=" + registry.file());
-        command.add("--winemall.frontend.local-bar=" + LocalBar.write(home, settings.port()));
+        command.add("--winemall.frontend.local-bar=" + LocalBar.write(home, ports));
         return command;
     }
 
     /// Addresses for calls between services, with all possible instances: callers try one after the
     /// other.
-    private static List<String> serviceAddresses(MallService caller) {
-        List<String> settings = new ArrayList<>();
-        settings.add(
+    private List<String> serviceAddresses(MallService caller) {
+        List<String> arguments = new ArrayList<>();
+        arguments.add(
                 "--winemall.tokens.keys="
-                        + MallService.USER_SERVICE.allAddresses("/.well-known/jwks.json"));
+                        + MallService.USER_SERVICE.allAddresses(ports, "/.well-known/jwks.json"));
         // The gateway takes the instances from the instance registry instead.
         if (caller == MallService.GATEWAY) {
-            return settings;
+            return arguments;
         }
         for (var service : MallService.values()) {
             if (service != MallService.GATEWAY) {
-                settings.add(
+                arguments.add(
                         "--winemall.services."
                                 + service.id
                                 + ".address="
-                                + service.allAddresses(""));
+                                + service.allAddresses(ports, ""));
             }
         }
-        return settings;
+        return arguments;
     }
 
     private ServiceApp app(String module) {

@@ -1,14 +1,16 @@
 package com.winemall.local.components;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 
 /// The files of the local mall.
 ///
-/// @param project directory with the sources
+/// @param project directory with the sources, or with the files of an unpacked archive
 /// @param build directory with the built jars, which may be those of another version
 /// @param directory the directory for everything that the mall writes
 public record MallHome(Path project, Path build, Path directory) {
@@ -43,6 +45,11 @@ public record MallHome(Path project, Path build, Path directory) {
         return ensureDirectory(directory().resolve("run"));
     }
 
+    /// The file with the [Settings], which marks the directory as a mall's.
+    Path settings() {
+        return directory().resolve("run/settings.json");
+    }
+
     public Path binaries() {
         return ensureDirectory(directory().resolve("bin"));
     }
@@ -57,6 +64,14 @@ public record MallHome(Path project, Path build, Path directory) {
 
     public Path customers() {
         return directory().resolve("customers.json");
+    }
+
+    public boolean isEmpty() {
+        try (var files = Files.list(directory)) {
+            return files.findAny().isEmpty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// Deletes all data.
@@ -77,11 +92,29 @@ public record MallHome(Path project, Path build, Path directory) {
         }
     }
 
+    /// Writes a file atomically, so that another process reads either the old or the new one.
+    static void replace(Path file, Content content) {
+        try {
+            var directory = ensureDirectory(file.resolveSibling(""));
+            var temporary = Files.createTempFile(directory, null, ".new");
+            try (var out = Files.newOutputStream(temporary)) {
+                content.writeTo(out);
+            }
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     static Path ensureDirectory(Path directory) {
         try {
             return Files.createDirectories(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    interface Content {
+        void writeTo(OutputStream out) throws IOException;
     }
 }

@@ -16,10 +16,6 @@ import org.jspecify.annotations.Nullable;
 /// One PostgreSQL server with a database and a role for each service.
 final class PostgresComponent implements Component {
 
-    /// Linux gives the ports from 32768 on to outgoing connections, so none of them is sure to be
-    /// free.
-    static final int PORT = 15432;
-
     private static final List<String> DATABASES =
             List.of("users", "products", "orders", "coupons", "orchestrator", "notifications");
 
@@ -31,10 +27,12 @@ final class PostgresComponent implements Component {
     private static volatile @Nullable PostgresServer server;
 
     private final MallHome home;
+    private final int port;
     private final Path data;
 
-    PostgresComponent(MallHome home) {
+    PostgresComponent(MallHome home, int port) {
         this.home = home;
+        this.port = port;
         this.data = home.data().resolve("postgres");
     }
 
@@ -45,7 +43,7 @@ final class PostgresComponent implements Component {
 
     @Override
     public List<Integer> ports() {
-        return List.of(PORT);
+        return List.of(port);
     }
 
     /// The server writes its own process file.
@@ -74,14 +72,14 @@ final class PostgresComponent implements Component {
         home.data();
         awaitOrphansGone();
         unlock();
-        var started = PostgresServer.start(home.binaries(), data, PORT, home.log(name()));
+        var started = PostgresServer.start(home.binaries(), data, port, home.log(name()));
         server = started;
         createDatabases(started);
     }
 
     @Override
     public boolean isReady() {
-        return isRunning() && Probe.isListening(PORT);
+        return isRunning() && Probe.isListening(port);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package com.winemall.local.components;
 
+import static java.util.function.Function.identity;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toMap;
 
 import java.io.File;
 import java.io.IOException;
@@ -15,11 +17,13 @@ import java.util.List;
 import java.util.Properties;
 import java.util.jar.Attributes.Name;
 import java.util.jar.JarFile;
+import java.util.jar.Manifest;
 import java.util.zip.CRC32;
 import java.util.zip.ZipFile;
 import tools.jackson.databind.json.JsonMapper;
 
-/// A service's executable jar, extracted as Spring Boot recommends for start caches.
+/// A service's executable jar, extracted as Spring Boot recommends for start caches. In the release
+/// archive it is extracted already, and shares its libraries with the other programs.
 record ServiceApp(String classPath, String mainClass) {
 
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -32,6 +36,9 @@ record ServiceApp(String classPath, String mainClass) {
     ///   stay
     static ServiceApp of(MallHome home, String module, boolean runs) {
         var service = Path.of(module).getFileName().toString();
+        if (Files.isDirectory(home.build().resolve("programs"))) {
+            return ofArchive(home.build(), service);
+        }
         var all = home.apps().resolve(service);
         var built = executableJar(home.build().resolve(module));
         var directory = all.resolve(fingerprint(built));
@@ -47,12 +54,37 @@ record ServiceApp(String classPath, String mainClass) {
             MallHome.deleteRecursively(runs ? directory : all);
             var jar = directory.resolve(service + ".jar");
             unpack(built, directory, jar.getFileName().toString(), home.log(service));
-            var app = new ServiceApp(classPath(directory, jar), mainClass(jar));
+            var app = new ServiceApp(classPath(jarsIn(directory, "*.jar"), jar), mainClass(jar));
             JSON.writeValue(stored, app);
             return app;
         } catch (IOException e) {
             throw new UncheckedIOException(service + " cannot be unpacked", e);
         }
+    }
+
+    /// The archive keeps two files of each executable jar: the manifest, and the list of libraries.
+    private static ServiceApp ofArchive(Path archive, String service) {
+        var program = archive.resolve("programs").resolve(service + "-exec");
+        try (var manifest = Files.newInputStream(program.resolve(JarFile.MANIFEST_NAME))) {
+            var index = Files.readString(program.resolve("BOOT-INF/classpath.idx"));
+            var libraries =
+                    jarsIn(archive, "*.jar").stream()
+                            .filter(jar -> index.contains("/" + jar.getFileName() + "\""))
+                            .toList();
+            return new ServiceApp(
+                    classPath(libraries, jarsIn(archive, service + "-[0-9]*.jar").getFirst()),
+                    new Manifest(manifest).getMainAttributes().getValue("Start-Class"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(service + " is missing in " + archive, e);
+        }
+    }
+
+    private static List<Path> jarsIn(Path directory, String glob) throws IOException {
+        List<Path> jars = new ArrayList<>();
+        try (var libraries = Files.newDirectoryStream(directory.resolve("lib"), glob)) {
+            libraries.forEach(jars::add);
+        }
+        return jars;
     }
 
     /// Returns the executable jar of the version that Maven packaged last. The jars of other
@@ -109,13 +141,11 @@ record ServiceApp(String classPath, String mainClass) {
     /// Jars with many classes come first. While a JVM records its start cache, it searches the
     /// class path in order for each class, with two system calls for each jar. In the order of the
     /// build this takes a sixth of the start.
-    private static String classPath(Path directory, Path jar) throws IOException {
-        List<Path> jars = new ArrayList<>();
-        try (var libraries = Files.newDirectoryStream(directory.resolve("lib"), "*.jar")) {
-            libraries.forEach(jars::add);
-        }
+    private static String classPath(List<Path> libraries, Path jar) {
+        var classes = libraries.stream().collect(toMap(identity(), ServiceApp::classes));
+        List<Path> jars = new ArrayList<>(libraries);
         jars.sort(
-                Comparator.comparingLong(ServiceApp::classes)
+                Comparator.<Path>comparingLong(it -> classes.getOrDefault(it, 0L))
                         .reversed()
                         .thenComparing(Comparator.naturalOrder()));
         jars.add(jar);

@@ -1,18 +1,23 @@
 package com.winemall.local.components;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.winemall.local.country.Country;
+import com.winemall.local.ports.Ports;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The options of the last `./mall up`, stored for later commands.
 ///
 /// @param port the gateway's port
+/// @param portOffset see [Ports#offset]
+/// @param replacedPorts see [Ports#replaced]
+/// @param country the code of the country in which the mall sells
 /// @param limits the limits profile: `wide` lets one address act as thousands of customers, and
 ///   `production` has the real limits
 /// @param adultCheck the age check mode: `OFF`, `ORDER` or `ACCESS`
@@ -21,6 +26,9 @@ import tools.jackson.databind.json.JsonMapper;
 @RecordBuilder
 public record Settings(
         int port,
+        int portOffset,
+        Map<String, Integer> replacedPorts,
+        String country,
         Duration paymentWindow,
         Duration unattendedPaymentWindow,
         String limits,
@@ -33,7 +41,10 @@ public record Settings(
 
     public static final Settings DEFAULT =
             new Settings(
-                    8080,
+                    Ports.STANDARD.gateway(),
+                    0,
+                    Map.of(),
+                    Country.KOREA.code(),
                     Duration.ofMinutes(5),
                     Duration.ofHours(24),
                     "wide",
@@ -42,8 +53,19 @@ public record Settings(
                     Map.of());
 
     public Settings {
-
+        replacedPorts = Map.copyOf(replacedPorts);
         scale = Map.copyOf(scale);
+    }
+
+    public Ports ports() {
+        return new Ports(port, portOffset, replacedPorts);
+    }
+
+    public Settings withPorts(Ports ports) {
+        return with().port(ports.gateway())
+                .portOffset(ports.offset())
+                .replacedPorts(ports.replaced())
+                .build();
     }
 
     public Settings withProductionLimits() {
@@ -69,18 +91,18 @@ public record Settings(
         return limits.equals("production");
     }
 
+    /// A setting that is newer than the stored file has its default.
     public static Optional<Settings> load(MallHome home) {
-        var file = file(home);
-        return Files.exists(file)
-                ? Optional.of(JSON.readValue(file, Settings.class))
-                : Optional.empty();
+        var file = home.settings();
+        if (Files.notExists(file)) {
+            return Optional.empty();
+        }
+        ObjectNode settings = JSON.valueToTree(DEFAULT);
+        settings.setAll((ObjectNode) JSON.readTree(file));
+        return Optional.of(JSON.treeToValue(settings, Settings.class));
     }
 
     public void save(MallHome home) {
-        JSON.writeValue(file(home), this);
-    }
-
-    private static Path file(MallHome home) {
-        return home.running().resolve("settings.json");
+        MallHome.replace(home.settings(), out -> JSON.writeValue(out, this));
     }
 }

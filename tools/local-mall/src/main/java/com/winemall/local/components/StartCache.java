@@ -102,11 +102,12 @@ final class StartCache {
         }
     }
 
-    /// The JVM ignores a cache if a jar has another time of modification.
+    /// The JVM ignores a cache if a jar has another size or time of modification.
     private static String fingerprint(List<String> options) {
         var all = new StringBuilder(System.getProperty("java.vm.version")).append(options);
         for (var jar : options.getLast().split(File.pathSeparator, -1)) {
-            all.append(new File(jar).lastModified());
+            var file = new File(jar);
+            all.append(file.lastModified()).append(' ').append(file.length());
         }
         return UUID.nameUUIDFromBytes(all.toString().getBytes(UTF_8)).toString();
     }

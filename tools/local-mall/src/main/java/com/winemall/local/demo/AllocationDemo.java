@@ -1,10 +1,10 @@
 package com.winemall.local.demo;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
+import com.winemall.local.ports.Ports;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 /// 500 customers, an allocation of 300 bottles. Some take all, some a component, some decline,
 /// sleep or close their accounts, and order-service is killed while they order. The rest goes to
 /// the requests.
-public final class AllocationDemo extends Demo {
+public final class AllocationDemo extends LocalDemo {
 
     private static final int CUSTOMERS = 500;
     private static final int BOTTLES = 300;
@@ -50,12 +50,13 @@ public final class AllocationDemo extends Demo {
 
     /// @param crash an action that kills order-service and waits until it is ready again
     public AllocationDemo(
+            Ports ports,
             MallClient mall,
             MailboxClient mailbox,
             String adminToken,
             Runnable crash,
             PrintWriter out) {
-        super(mall, adminToken, out);
+        super(ports, mall, adminToken, out);
         this.mailbox = mailbox;
         this.crash = crash;
     }
@@ -63,7 +64,7 @@ public final class AllocationDemo extends Demo {
     /// @return whether all checks hold
     public boolean run() throws InterruptedException {
         step("%d customers, %d bottles.", CUSTOMERS, BOTTLES);
-        customers.addAll(CustomerFactory.create(CUSTOMERS - DELETED_ACCOUNTS, admin));
+        customers.addAll(newCustomers(CUSTOMERS - DELETED_ACCOUNTS));
         customers.addAll(190, signUp());
         var wine = new OfferClient(mall, admin).wine("Allocation Cuvée", BOTTLES);
 

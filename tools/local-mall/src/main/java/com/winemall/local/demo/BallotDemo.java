@@ -1,11 +1,11 @@
 package com.winemall.local.demo;
 
-import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.demo.VerifyBallotScript.Place;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.sql.SQLException;
@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// A ballot of three wines loses Redis, its beacon and order-service, and still ends with the
 /// orders that the published verifier computes, and with its account of every bottle.
-public final class BallotDemo extends Demo {
+public final class BallotDemo extends LocalDemo {
 
     private static final int CUSTOMERS = 300;
     private static final int CHANGES = 30;
@@ -45,7 +45,7 @@ public final class BallotDemo extends Demo {
     private static final Duration OUTAGE = Duration.ofSeconds(6);
     private static final Duration TIME_TO_PAY = Duration.ofSeconds(40);
 
-    private final MallClient beacon = new MallClient(Addresses.BEACON);
+    private final MallClient beacon;
     private final VerifyBallotScript verifier;
     private final Runnable kill;
     private final Runnable restart;
@@ -62,13 +62,15 @@ public final class BallotDemo extends Demo {
     /// @param kill an action that kills all order-service instances
     /// @param restart an action that restarts them and waits until they run
     public BallotDemo(
+            Ports ports,
             MallClient mall,
             String adminToken,
             VerifyBallotScript verifier,
             Runnable kill,
             Runnable restart,
             PrintWriter out) {
-        super(mall.withRetries(), adminToken, out);
+        super(ports, mall.withRetries(), adminToken, out);
+        this.beacon = new MallClient(ports.address(Port.BEACON));
         this.verifier = verifier;
         this.kill = kill;
         this.restart = restart;
@@ -78,7 +80,7 @@ public final class BallotDemo extends Demo {
     ///
     /// @return whether all checks hold
     public boolean run() throws InterruptedException, IOException, SQLException {
-        var customers = CustomerFactory.create(CUSTOMERS, admin);
+        var customers = newCustomers(CUSTOMERS);
         JsonNode listed;
         setBeaconDown(true);
         try {
@@ -231,7 +233,7 @@ public final class BallotDemo extends Demo {
 
     private void killDuringDraw() throws InterruptedException, SQLException {
         step("The beacon is back, and order-service is killed in the middle of the draw.");
-        try (var draw = new BallotDrawLock()) {
+        try (var draw = new BallotDrawLock(ports)) {
             setBeaconDown(false);
             await("the draw is storing its first winners", draw::isWaiting);
             check("killed during the draw", draw.isWaiting());

@@ -1,6 +1,6 @@
 package com.winemall.local.demo;
 
-import com.winemall.local.components.Components;
+import com.winemall.local.ports.Ports;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -9,13 +9,10 @@ import java.sql.SQLException;
 /// first winners. A small draw would otherwise be over before a kill could hit it.
 final class BallotDrawLock implements AutoCloseable {
 
-    private static final String DATABASE =
-            "jdbc:postgresql://127.0.0.1:" + Components.POSTGRES_PORT + "/orders";
-
     private final Connection connection;
 
-    BallotDrawLock() throws SQLException {
-        connection = DriverManager.getConnection(DATABASE, "orders", "orders");
+    BallotDrawLock(Ports ports) throws SQLException {
+        connection = DriverManager.getConnection(ports.jdbcUrl("orders"), "orders", "orders");
         connection.setAutoCommit(false);
         try (var statement = connection.createStatement()) {
             statement.execute("lock table ballot_file in share mode");

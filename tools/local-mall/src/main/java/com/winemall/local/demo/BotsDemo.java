@@ -1,10 +1,10 @@
 package com.winemall.local.demo;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
-import com.winemall.local.components.Components;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.BindException;
@@ -34,7 +34,7 @@ import tools.jackson.databind.JsonNode;
 /// 200 people and one script with 200 fresh accounts compete for 50 bottles, four times: without
 /// safeguards, with a lottery and a review of the orders, with a limit to older accounts as well,
 /// and in a lottery during which the script takes all that it can get and Redis is emptied.
-public final class BotsDemo extends Demo {
+public final class BotsDemo extends LocalDemo {
 
     private static final int EACH = 200;
     private static final int UNITS = 50;
@@ -62,19 +62,19 @@ public final class BotsDemo extends Demo {
     private List<Customer> bots = List.of();
 
     /// @param verifier the source file of the program that checks an admission log
-    public BotsDemo(URI gateway, String adminToken, Path verifier, PrintWriter out) {
-        super(new MallClient(gateway).withRetries(), adminToken, out);
-        this.gateway = gateway;
+    public BotsDemo(Ports ports, String adminToken, Path verifier, PrintWriter out) {
+        super(ports, new MallClient(ports.address(Port.GATEWAY)).withRetries(), adminToken, out);
+        this.gateway = ports.address(Port.GATEWAY);
         this.verifier = verifier;
     }
 
     /// @return whether all checks hold
     public boolean run() throws InterruptedException, IOException {
         step("%d people have accounts. Then a script opens %d more.", EACH, EACH);
-        people = CustomerFactory.create(EACH, admin);
+        people = newCustomers(EACH);
         var announced = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
         waitUntil(announced);
-        bots = CustomerFactory.create(EACH, admin);
+        bots = newCustomers(EACH);
 
         step(
                 "Without safeguards. The script clicks in the last second, the people a moment after the start.");
@@ -217,9 +217,8 @@ public final class BotsDemo extends Demo {
     }
 
     /// Reads from the gateway's metrics how often each share and each total has rejected a client.
-    private static Map<String, Long> quotaRejections() {
-        var metrics =
-                new MallClient(URI.create("http://127.0.0.1:" + Components.GATEWAY_METRICS_PORT));
+    private Map<String, Long> quotaRejections() {
+        var metrics = new MallClient(ports.address(Port.GATEWAY_METRICS));
         Map<String, Long> counts = new TreeMap<>();
         REJECTIONS
                 .matcher(metrics.get("/actuator/prometheus", null).expect(200).body().asString())

@@ -3,10 +3,10 @@ package com.winemall.local.demo;
 import static java.util.stream.Collectors.toSet;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.demo.RequestBurst.ClickResult;
+import com.winemall.local.ports.Ports;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 
 /// 3,000 customers claim one of 500 coupons at the same moment, each twice. Then 200 coupons are
 /// added and 100 returned: the waitlist gets them, in order.
-public final class CouponDemo extends Demo {
+public final class CouponDemo extends LocalDemo {
 
     private static final int CUSTOMERS = 3_000;
     private static final int COUPONS = 500;
@@ -26,14 +26,14 @@ public final class CouponDemo extends Demo {
     private static final int WAITLISTED = CUSTOMERS - COUPONS;
     private static final int SERVED = MORE + RETURNED;
 
-    public CouponDemo(MallClient mall, String adminToken, PrintWriter out) {
-        super(mall, adminToken, out);
+    public CouponDemo(Ports ports, MallClient mall, String adminToken, PrintWriter out) {
+        super(ports, mall, adminToken, out);
     }
 
     /// @return whether all checks hold
     public boolean run() throws InterruptedException {
         step("%,d customers and a campaign of %d coupons.", CUSTOMERS, COUPONS);
-        var customers = CustomerFactory.create(CUSTOMERS, admin);
+        var customers = newCustomers(CUSTOMERS);
         var campaign = new OfferClient(mall, admin).campaign("Flash sale", COUPONS);
 
         var burst = claimConcurrently(customers, campaign);

@@ -3,13 +3,8 @@ package com.winemall.local.demo;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.MallResponse;
-import com.winemall.local.components.Components;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -225,16 +220,6 @@ abstract class Demo {
                 tasks.stream()
                         .map(it -> CompletableFuture.runAsync(it, Thread::startVirtualThread))
                         .toArray(CompletableFuture<?>[]::new));
-    }
-
-    /// Deletes all keys.
-    ///
-    /// @return whether the Redis of the local mall has confirmed it
-    static boolean flushRedis() throws IOException {
-        try (var redis = new Socket(InetAddress.getLoopbackAddress(), Components.REDIS_PORT)) {
-            redis.getOutputStream().write("FLUSHALL\r\n".getBytes(StandardCharsets.US_ASCII));
-            return redis.getInputStream().read() == '+';
-        }
     }
 
     static String statusOf(MallResponse order) {

@@ -3,9 +3,9 @@ package com.winemall.local.demo;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
+import com.winemall.local.ports.Ports;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// 200 customers pay by transfer and get their invoices, and some are refunded. order-service is
 /// killed while it issues the documents.
-public final class InvoicesDemo extends Demo {
+public final class InvoicesDemo extends LocalDemo {
 
     private static final int CUSTOMERS = 200;
     private static final int BOTTLES_EACH = 2;
@@ -48,8 +48,9 @@ public final class InvoicesDemo extends Demo {
     private long refunded;
 
     /// @param crash an action that kills order-service and waits for its restart
-    public InvoicesDemo(MallClient mall, String adminToken, Runnable crash, PrintWriter out) {
-        super(mall.withRetries(), adminToken, out);
+    public InvoicesDemo(
+            Ports ports, MallClient mall, String adminToken, Runnable crash, PrintWriter out) {
+        super(ports, mall.withRetries(), adminToken, out);
         this.crash = crash;
     }
 
@@ -103,10 +104,7 @@ public final class InvoicesDemo extends Demo {
     private void customersOrder() {
         step("%d customers order %d bottles each, and choose a transfer.", CUSTOMERS, BOTTLES_EACH);
         var store = get("/api/stores").get(0).get("id").asString();
-        start(
-                        CustomerFactory.create(CUSTOMERS, admin).stream()
-                                .<Runnable>map(it -> () -> order(it, store))
-                                .toList())
+        start(newCustomers(CUSTOMERS).stream().<Runnable>map(it -> () -> order(it, store)).toList())
                 .join();
     }
 

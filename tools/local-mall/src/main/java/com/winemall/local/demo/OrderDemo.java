@@ -119,7 +119,10 @@ public final class OrderDemo extends Demo {
         check("payments accepted", PAYERS, payers.payConcurrently());
         await("all payments are settled", payers::isSettled);
         check("orders paid (PREPARING)", PAYERS, payers.count("PREPARING"));
-        check("amount captured (KRW)", payers.total("PREPARING"), paymentsOf(payers).captured());
+        check(
+                "amount captured (minor units)",
+                payers.total("PREPARING"),
+                paymentsOf(payers).captured());
     }
 
     private void awaitExpiry(Cohort unpaid, String wine) throws InterruptedException {
@@ -152,9 +155,9 @@ public final class OrderDemo extends Demo {
     }
 
     private void checkTotals(String wine, LedgerClient.Totals payments, long paid) {
-        check("total captured for PREPARING orders (KRW)", paid, payments.captured());
-        check("authorised but not captured (KRW)", 0, payments.held());
-        check("amount refunded (KRW)", 0, payments.refunded());
+        check("total captured for PREPARING orders (minor units)", paid, payments.captured());
+        check("authorised but not captured (minor units)", 0, payments.held());
+        check("amount refunded (minor units)", 0, payments.refunded());
         checkStock(wine, 0);
     }
 

@@ -1,12 +1,13 @@
 package com.winemall.local.demo;
 
-import com.winemall.local.client.Addresses;
+import com.winemall.local.client.Administrator;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.MallResponse;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.components.Settings;
+import com.winemall.local.ports.Port;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +90,7 @@ public final class PickupDemo extends Demo {
     /// What the shop's page `/adult-check` does in a browser.
     private void haveAgeChecked(String customer, String wine) {
         if (settings.adultCheck().equals("OFF")) {
-            out.println("  age verification is off: see ./mall up --adult-check ORDER");
+            out.println("  age verification is off: see mall up --adult-check ORDER");
         } else {
             var lines = List.of(Map.of("productId", wine, "quantity", 1));
             printAndCheck(
@@ -172,15 +173,15 @@ public final class PickupDemo extends Demo {
     }
 
     private void showPages(String address, String sale, String order) {
-        var shop = "http://localhost:" + settings.port();
+        var shop = settings.ports().page(Port.GATEWAY);
         out.printf("As %s, password \"%s\":%n", address, PASSWORD);
         out.printf("  the order    %s/orders/%s%n", shop, order);
         out.printf("  the release  %s/sales/%s%n", shop, sale);
         out.printf("  age check    %s/adult-check%n", shop);
-        out.printf("As %s, password \"%s\":%n", Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD);
+        out.printf("As %s, password \"%s\":%n", Administrator.EMAIL, Administrator.PASSWORD);
         out.printf("  the order    %s/console/orders/%s%n", shop, order);
         out.printf("  hand-over    %s/console/pickup%n", shop);
-        out.printf("Her emails: http://localhost:%d%n%n", Addresses.MAILBOX.getPort());
+        out.printf("Her emails: %s%n%n", settings.ports().page(Port.MAILBOX));
     }
 
     /// Prints what was seen, and checks it.

@@ -1,10 +1,10 @@
 package com.winemall.local.demo;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.MallResponse;
 import com.winemall.local.client.OfferClient;
+import com.winemall.local.ports.Ports;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// A till sells a wine through an API key while 200 customers order it, and a service is killed.
 /// The demo keeps the shelf by itself: it takes a bottle for each sale at the till, and for each
 /// order that the shop lets staff hand over.
-public final class PosDemo extends Demo {
+public final class PosDemo extends LocalDemo {
 
     private static final int CUSTOMERS = 200;
     private static final int BOTTLES = 100;
@@ -47,8 +47,9 @@ public final class PosDemo extends Demo {
     private String tillKey = "";
 
     /// @param crash an action that kills a service and waits for its restart
-    public PosDemo(MallClient mall, String adminToken, Runnable crash, PrintWriter out) {
-        super(mall.withRetries(), adminToken, out);
+    public PosDemo(
+            Ports ports, MallClient mall, String adminToken, Runnable crash, PrintWriter out) {
+        super(ports, mall.withRetries(), adminToken, out);
         this.crash = crash;
     }
 
@@ -95,7 +96,7 @@ public final class PosDemo extends Demo {
         var store = get("/api/stores").get(0).get("id").asString();
         var choices = new CountDownLatch(CRASH_AFTER_CHOICES);
         List<Runnable> people = new ArrayList<>();
-        for (var customer : CustomerFactory.create(CUSTOMERS, admin)) {
+        for (var customer : newCustomers(CUSTOMERS)) {
             people.add(
                     people.size() % 3 == 0
                             ? () -> payByCard(customer, order(customer, store))

@@ -1,10 +1,10 @@
 package com.winemall.local.demo;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.demo.RequestBurst.ClickResult;
+import com.winemall.local.ports.Ports;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 
 /// 5,000 customers enter a sale of 100 bottles in the same second, each twice. Half of the admitted
 /// pay. The bottles of the others go to the waitlist, in order. Then the sale closes.
-public final class ReleaseDemo extends Demo {
+public final class ReleaseDemo extends LocalDemo {
 
     private static final int CUSTOMERS = 5_000;
     private static final int UNITS = 100;
@@ -31,15 +31,16 @@ public final class ReleaseDemo extends Demo {
     private final Duration window;
 
     /// @param window the payment window
-    public ReleaseDemo(MallClient mall, String adminToken, Duration window, PrintWriter out) {
-        super(mall, adminToken, out);
+    public ReleaseDemo(
+            Ports ports, MallClient mall, String adminToken, Duration window, PrintWriter out) {
+        super(ports, mall, adminToken, out);
         this.window = window;
     }
 
     /// @return whether all checks hold
     public boolean run() throws InterruptedException {
         step("%,d customers, %d bottles.", CUSTOMERS, UNITS);
-        var customers = CustomerFactory.create(CUSTOMERS, admin);
+        var customers = newCustomers(CUSTOMERS);
         var offers = new OfferClient(mall, admin);
         var wine = offers.wine("Flash Cuvée", UNITS);
         var sale =

@@ -1,10 +1,10 @@
 package com.winemall.local.demo;
 
-import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 /// An advertised wine sells out. One request goes to the supplier, which fails twice, delivers
 /// half, and then the other half twice. The backorders are filled in order. Customers who missed
 /// out and the ad manager get an email that the wine is back.
-public final class ReplenishmentDemo extends Demo {
+public final class ReplenishmentDemo extends LocalDemo {
 
     private static final int CUSTOMERS = 120;
     private static final int UNITS = 50;
@@ -29,10 +29,11 @@ public final class ReplenishmentDemo extends Demo {
     private static final String NOT_YET = "PT1H";
     private static final String IMMEDIATELY = "PT0S";
 
-    private final MallClient supplier = new MallClient(Addresses.SUPPLIER);
+    private final MallClient supplier;
 
-    public ReplenishmentDemo(MallClient mall, String adminToken, PrintWriter out) {
-        super(mall, adminToken, out);
+    public ReplenishmentDemo(Ports ports, MallClient mall, String adminToken, PrintWriter out) {
+        super(ports, mall, adminToken, out);
+        this.supplier = new MallClient(ports.address(Port.SUPPLIER));
     }
 
     /// @return whether all checks hold
@@ -40,7 +41,7 @@ public final class ReplenishmentDemo extends Demo {
         var behaviour = supplier.get("/behaviour", null).expect(200).body();
         var production = supplier.get("/production", null).expect(200).body();
         try {
-            return runWith(CustomerFactory.create(CUSTOMERS + BACKORDERS, admin));
+            return runWith(newCustomers(CUSTOMERS + BACKORDERS));
         } finally {
             configureSupplier("/behaviour", behaviour);
             configureSupplier("/production", production);

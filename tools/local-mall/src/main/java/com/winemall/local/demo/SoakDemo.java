@@ -1,12 +1,12 @@
 package com.winemall.local.demo;
 
-import com.winemall.local.client.Addresses;
+import com.winemall.local.client.Administrator;
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.components.Component;
 import com.winemall.local.components.JvmUsage;
+import com.winemall.local.ports.Ports;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 
 /// Customers and staff use the shop in rounds, each with a release, a coupon campaign and a kill.
 /// After each round the audit has to hold, and the processes that are never killed are measured.
-public final class SoakDemo extends Demo {
+public final class SoakDemo extends LocalDemo {
 
     /// The first round only loads code and fills pools. Some later rounds are compared with the
     /// last ones, and the two groups must not overlap.
@@ -45,7 +45,7 @@ public final class SoakDemo extends Demo {
                     "/api/orders?scope=all&newestFirst=true",
                     "/api/orders?scope=all&status=PREPARING",
                     "/api/notifications",
-                    "/api/users?email=" + Addresses.ADMIN_EMAIL,
+                    "/api/users?email=" + Administrator.EMAIL,
                     "/api/audit/findings");
 
     /// What a customer does with an order that has its bottles.
@@ -73,13 +73,14 @@ public final class SoakDemo extends Demo {
     /// @param survivors the JVMs that run through all rounds
     /// @param crash an action that kills a process and waits for its restart
     public SoakDemo(
+            Ports ports,
             MallClient mall,
             String adminToken,
             List<Component> victims,
             List<Component> survivors,
             Consumer<Component> crash,
             PrintWriter out) {
-        super(mall.withRetries(), adminToken, out);
+        super(ports, mall.withRetries(), adminToken, out);
         this.victims = victims;
         this.crash = crash;
         survivors.forEach(component -> usages.put(component, new ArrayList<>()));
@@ -92,7 +93,7 @@ public final class SoakDemo extends Demo {
         for (int round = 1; round <= rounds; round++) {
             var victim = victims.get((round - 1) % victims.size());
             step("Round %d of %d: killing %s.", round, rounds, victim.name());
-            admin = mall.login(Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD);
+            admin = mall.login(Administrator.EMAIL, Administrator.PASSWORD);
             runRound(victim);
             failures.forEach(
                     (failure, times) -> out.printf("  %d times so far: %s%n", times, failure));
@@ -119,7 +120,7 @@ public final class SoakDemo extends Demo {
         var shelf = offers.wine("Everyday", CUSTOMERS);
         var release = offers.release("Soak", offers.wine("Soak", BOTTLES), BOTTLES);
         var campaign = offers.campaign("Soak", CUSTOMERS);
-        var customers = CustomerFactory.create(CUSTOMERS, admin);
+        var customers = newCustomers(CUSTOMERS);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < CUSTOMERS; i++) {
                 var visit = new Visit(customers.get(i), i, shelf, release, campaign);

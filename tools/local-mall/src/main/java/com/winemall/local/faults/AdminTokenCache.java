@@ -1,6 +1,6 @@
 package com.winemall.local.faults;
 
-import com.winemall.local.client.Addresses;
+import com.winemall.local.client.Administrator;
 import com.winemall.local.client.MallClient;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,7 +24,7 @@ final class AdminTokenCache {
 
     synchronized String get() {
         if (clock.instant().isAfter(refreshAt)) {
-            token = mall.login(Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD);
+            token = mall.login(Administrator.EMAIL, Administrator.PASSWORD);
             refreshAt = clock.instant().plus(MAX_AGE);
         }
         return token;

@@ -8,6 +8,9 @@ import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.client.OrderRequest;
 import com.winemall.local.client.UnexpectedResponseException;
+import com.winemall.local.components.Settings;
+import com.winemall.local.country.Country;
+import com.winemall.local.ports.Ports;
 import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -60,6 +63,8 @@ final class Experiment {
     private final MallClient mall;
     private final AdminTokenCache admin;
     private final FaultInjector faults;
+    private final Ports ports;
+    private final Country country;
     private final Clock clock;
     private final BrokenRules rules = new BrokenRules();
     private final Map<PurchaseResult, Integer> purchases = new ConcurrentHashMap<>();
@@ -68,10 +73,17 @@ final class Experiment {
     private @Nullable String wine;
     private @Nullable Visit visit;
 
-    Experiment(MallClient mall, AdminTokenCache admin, FaultInjector faults, Clock clock) {
+    Experiment(
+            MallClient mall,
+            AdminTokenCache admin,
+            FaultInjector faults,
+            Settings settings,
+            Clock clock) {
         this.admin = admin;
         this.mall = mall;
         this.faults = faults;
+        this.ports = settings.ports();
+        this.country = new Country(settings.country());
         this.clock = clock;
     }
 
@@ -143,7 +155,10 @@ final class Experiment {
         try {
             settle(open);
             if (isOrdering) {
-                open.add(place(customer, OrderRequest.of(wine(), 1).toSampleAddress(customer)));
+                open.add(
+                        place(
+                                customer,
+                                OrderRequest.of(wine(), 1).toSampleAddress(country, customer)));
                 count(PurchaseResult.WAITING, 1);
             }
         } catch (UnexpectedResponseException | UncheckedIOException _) {
@@ -217,7 +232,7 @@ final class Experiment {
         if (last != null && clock.instant().isBefore(last.until())) {
             return last;
         }
-        var customers = CustomerFactory.create(CUSTOMERS, admin.get());
+        var customers = new CustomerFactory(ports, admin.get()).create(CUSTOMERS);
         var next = new Visit(clock.instant().plus(VISIT), customers);
         visit = next;
         return next;

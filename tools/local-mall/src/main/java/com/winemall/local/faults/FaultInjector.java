@@ -3,12 +3,13 @@ package com.winemall.local.faults;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
-import com.winemall.local.client.Addresses;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.components.Component;
 import com.winemall.local.components.Components;
 import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Settings;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -31,12 +32,13 @@ final class FaultInjector {
             "trap 'kill -CONT $0' EXIT; trap exit HUP INT TERM; kill -STOP $0; sleep 30";
 
     private final MallHome home;
-    private final MallClient supplier = new MallClient(Addresses.SUPPLIER);
+    private final MallClient supplier;
     private volatile @Nullable Process cutOff;
     private volatile boolean areCardsDeclined;
 
-    FaultInjector(MallHome home) {
+    FaultInjector(MallHome home, Ports ports) {
         this.home = home;
+        this.supplier = new MallClient(ports.address(Port.SUPPLIER));
     }
 
     boolean areCardsDeclined() {

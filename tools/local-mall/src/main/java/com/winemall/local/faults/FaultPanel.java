@@ -4,12 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.winemall.local.client.Addresses;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.UnexpectedResponseException;
 import com.winemall.local.components.LocalBar;
 import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Settings;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -62,7 +63,7 @@ final class FaultPanel {
     private final MallClient mall;
     private final AdminTokenCache admin;
     private final Path page;
-    private final int gatewayPort;
+    private final Ports ports;
     private final FaultInjector faults;
     private final Experiment experiment;
     private final Set<String> hosts;
@@ -71,12 +72,12 @@ final class FaultPanel {
     /// @param port its own
     FaultPanel(MallHome home, int port) {
         var settings = Settings.load(home).orElse(Settings.DEFAULT);
-        this.gatewayPort = settings.port();
-        this.mall = new MallClient(Addresses.gateway(settings));
-        this.faults = new FaultInjector(home);
+        this.ports = settings.ports();
+        this.mall = new MallClient(ports.address(Port.GATEWAY));
+        this.faults = new FaultInjector(home, ports);
         this.page = home.build().resolve("frontend/target/faults");
         this.admin = new AdminTokenCache(mall, Clock.systemUTC());
-        this.experiment = new Experiment(mall, admin, faults, Clock.systemUTC());
+        this.experiment = new Experiment(mall, admin, faults, settings, Clock.systemUTC());
         this.hosts = Set.of("localhost:" + port, "127.0.0.1:" + port);
         experiment.start();
     }
@@ -118,7 +119,7 @@ final class FaultPanel {
         }
         return switch (exchange.getRequestMethod() + " " + path) {
             case "GET /local-bar.js" ->
-                    new PanelResponse(200, "text/javascript", LocalBar.script(gatewayPort));
+                    new PanelResponse(200, "text/javascript", LocalBar.script(ports));
             case "POST /experiment" -> PanelResponse.json(200, experiment.poll());
             case "POST /customers/start" -> PanelResponse.json(200, experiment.setOrdering(true));
             case "POST /customers/stop" -> PanelResponse.json(200, experiment.setOrdering(false));
@@ -129,7 +130,7 @@ final class FaultPanel {
 
     private PanelResponse controlProcesses(HttpExchange exchange, String path) {
         if (!isAdministrator(exchange)) {
-            return PanelResponse.text(401, "" + gatewayPort);
+            return PanelResponse.text(401, "" + ports.gateway());
         }
         if (path.equals("/state")) {
             return PanelResponse.json(200, Map.of("processes", faults.targets()));

@@ -1,6 +1,7 @@
 package com.winemall.local.scale;
 
-import com.winemall.local.components.Components;
+import com.winemall.local.ports.Port;
+import com.winemall.local.ports.Ports;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,28 +17,32 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /// Publishes backlogs to Kafka, and observes their consumer groups.
 final class BrokerClient implements AutoCloseable {
 
-    private static final String SERVERS = "127.0.0.1:" + Components.KAFKA_PORT;
-
-    private final Admin admin = Admin.create(Map.of("bootstrap.servers", SERVERS));
+    private final Admin admin;
 
     /// Buffers a whole backlog until the flush, so that even the first poll is full.
-    private final KafkaProducer<String, String> producer =
-            new KafkaProducer<>(
-                    Map.of(
-                            "bootstrap.servers",
-                            SERVERS,
-                            "linger.ms",
-                            60_000,
-                            "batch.size",
-                            4 << 20,
-                            "max.request.size",
-                            64 << 20,
-                            "buffer.memory",
-                            256 << 20,
-                            "compression.type",
-                            "lz4"),
-                    new StringSerializer(),
-                    new StringSerializer());
+    private final KafkaProducer<String, String> producer;
+
+    BrokerClient(Ports ports) {
+        var servers = ports.hostAndPort(Port.KAFKA);
+        this.admin = Admin.create(Map.of("bootstrap.servers", servers));
+        this.producer =
+                new KafkaProducer<>(
+                        Map.of(
+                                "bootstrap.servers",
+                                servers,
+                                "linger.ms",
+                                60_000,
+                                "batch.size",
+                                4 << 20,
+                                "max.request.size",
+                                64 << 20,
+                                "buffer.memory",
+                                256 << 20,
+                                "compression.type",
+                                "lz4"),
+                        new StringSerializer(),
+                        new StringSerializer());
+    }
 
     int partitions(Input input) {
         return producer.partitionsFor(input.topic()).size();

@@ -1,6 +1,6 @@
 package com.winemall.local.scale;
 
-import com.winemall.local.components.Components;
+import com.winemall.local.ports.Ports;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -13,12 +13,8 @@ final class DatabaseClient implements AutoCloseable {
 
     private final Connection connection;
 
-    DatabaseClient(String name) throws SQLException {
-        this.connection =
-                DriverManager.getConnection(
-                        "jdbc:postgresql://127.0.0.1:" + Components.POSTGRES_PORT + "/" + name,
-                        name,
-                        name);
+    DatabaseClient(Ports ports, String name) throws SQLException {
+        this.connection = DriverManager.getConnection(ports.jdbcUrl(name), name, name);
     }
 
     void execute(String sql, List<?>... arrays) {

@@ -56,8 +56,8 @@ public final class ScaleBench {
     public void run(Scenario scenario) throws SQLException {
         var workload = scenario.workload();
         List<List<StageTimer.Stage>> runs = new ArrayList<>();
-        try (var broker = new BrokerClient();
-                var database = new DatabaseClient(scenario.database)) {
+        try (var broker = new BrokerClient(components.ports());
+                var database = new DatabaseClient(components.ports(), scenario.database)) {
             scaleDown(scenario, INSTANCES.getFirst(), broker);
             for (int warmedUp = 0; warmedUp < orders; warmedUp += SMALL_BACKLOG) {
                 drain(workload, SMALL_BACKLOG, broker, database);

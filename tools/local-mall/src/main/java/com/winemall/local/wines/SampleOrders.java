@@ -2,6 +2,7 @@ package com.winemall.local.wines;
 
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OrderRequest;
+import com.winemall.local.country.Country;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
@@ -12,11 +13,13 @@ public final class SampleOrders {
     public static final String PASSWORD = "a sample of three orders";
 
     private final MallClient mall;
+    private final Country country;
     private final UnaryOperator<String> wineIds;
 
     /// @param wineIds the lookup of a [SampleWine]'s ID by its key
-    public SampleOrders(MallClient mall, UnaryOperator<String> wineIds) {
+    public SampleOrders(MallClient mall, Country country, UnaryOperator<String> wineIds) {
         this.mall = mall.withRetries();
+        this.country = country;
         this.wineIds = wineIds;
     }
 
@@ -33,9 +36,9 @@ public final class SampleOrders {
         var orders =
                 Map.of(
                         "red",
-                        OrderRequest.of(red, 3).toSampleAddress(0),
+                        OrderRequest.of(red, 3).toSampleAddress(country, 0),
                         "white",
-                        OrderRequest.of(white, 2).toSampleAddress(0),
+                        OrderRequest.of(white, 2).toSampleAddress(country, 0),
                         "compensated",
                         OrderRequest.of(white, 1).withUnknownCoupon());
         orders.forEach((key, order) -> buy(token, key, order));

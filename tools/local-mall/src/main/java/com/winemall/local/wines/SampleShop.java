@@ -2,6 +2,7 @@ package com.winemall.local.wines;
 
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.UnexpectedResponseException;
+import com.winemall.local.country.Country;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -12,6 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Gives a new mall its wines and discounts, and a release in which a newcomer can take part. Each
 /// step can be retried after a failure.
@@ -48,41 +51,37 @@ public final class SampleShop {
                     2019 a connu un printemps frais et un mois de septembre lumineux. Nous en avons \
                     reçu une seule caisse, que nous partageons bouteille par bouteille.
                     """);
-    private static final Map<String, Object> ABOUT =
+    private static final Map<String, String> ABOUT_TITLE =
+            Map.of("en", "About", "fr", "À propos", "ko", "소개");
+    private static final Map<String, String> ABOUT_TEXT =
             Map.of(
-                    "slug",
-                    "about",
-                    "title",
-                    Map.of("en", "About", "fr", "À propos", "ko", "소개"),
-                    "text",
-                    Map.of(
-                            "en",
-                            """
-                            We buy from growers we know, and share rare bottles **fairly**.
+                    "en",
+                    """
+                    We buy from growers we know, and share rare bottles **fairly**.
 
-                            ## How to buy
+                    ## How to buy
 
-                            - Order from [our cellar](/), for delivery or pick-up.
-                            - Join a [limited release](/sales).
-                            """,
-                            "fr",
-                            """
-                            Nous connaissons nos vignerons, et partageons les vins rares **équitablement**.
+                    - Order from [our cellar](/), for delivery or pick-up.
+                    - Join a [limited release](/sales).
+                    """,
+                    "fr",
+                    """
+                    Nous connaissons nos vignerons, et partageons les vins rares **équitablement**.
 
-                            ## Comment acheter
+                    ## Comment acheter
 
-                            - Commandez dans [notre cave](/), en livraison ou en retrait.
-                            - Participez à une [vente limitée](/sales).
-                            """,
-                            "ko",
-                            """
-                            잘 아는 생산자의 와인을 들여오고, 귀한 와인은 **공정하게** 나눕니다.
+                    - Commandez dans [notre cave](/), en livraison ou en retrait.
+                    - Participez à une [vente limitée](/sales).
+                    """,
+                    "ko",
+                    """
+                    잘 아는 생산자의 와인을 들여오고, 귀한 와인은 **공정하게** 나눕니다.
 
-                            ## 구매 방법
+                    ## 구매 방법
 
-                            - [와인 목록](/)에서 주문하고 배송이나 픽업으로 받으세요.
-                            - [한정 판매](/sales)에 참여하세요.
-                            """));
+                    - [와인 목록](/)에서 주문하고 배송이나 픽업으로 받으세요.
+                    - [한정 판매](/sales)에 참여하세요.
+                    """);
     private static final Map<String, Object> GIFT_BOX =
             Map.ofEntries(
                     Map.entry("name", "Wooden gift box"),
@@ -103,12 +102,15 @@ public final class SampleShop {
 
     private final MallClient mall;
     private final String admin;
+    private final SampleTranslation translation;
     private final Clock clock;
     private final PrintWriter out;
 
-    public SampleShop(MallClient mall, String adminToken, Clock clock, PrintWriter out) {
+    public SampleShop(
+            MallClient mall, String adminToken, Country country, Clock clock, PrintWriter out) {
         this.mall = mall.withRetries();
         this.admin = adminToken;
+        this.translation = new SampleTranslation(country);
         this.clock = clock;
         this.out = out;
     }
@@ -116,13 +118,13 @@ public final class SampleShop {
     /// @throws UnexpectedResponseException if the shop rejects a request, or stays too busy for it
     public void fill() {
         // The shelf lists the newest products first, so the gift box comes after the wines.
-        create("/api/products", GIFT_BOX, "cellar-gift-box");
+        addProduct("gift-box", JsonMapper.shared().valueToTree(GIFT_BOX));
         var ids =
                 SampleWine.all().stream()
                         .gather(Gatherers.mapConcurrent(CONCURRENCY, this::add))
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         out.printf("  %d sample wines added%n", ids.size());
-        addDiscounts(new SampleDiscounts(ids));
+        addDiscounts(new SampleDiscounts(ids, translation));
         var sales = mall.get("/api/sales?size=1", admin).expect(200).body();
         if (sales.get("content").isEmpty()) {
             release(Objects.requireNonNull(ids.get(RELEASE_WINE)));
@@ -133,12 +135,20 @@ public final class SampleShop {
     public void addAboutPage() {
         var settings = mall.get("/api/settings", admin).expect(200).body().get("settings");
         if (settings.at("/content/pages").isEmpty()) {
+            var about =
+                    Map.of(
+                            "slug",
+                            "about",
+                            "title",
+                            translation.text("about.title", ABOUT_TITLE),
+                            "text",
+                            translation.text("about.text", ABOUT_TEXT));
             var edit =
                     Map.of(
                             "basedOn",
                             settings.get("version"),
                             "value",
-                            Map.of("pages", List.of(ABOUT)));
+                            Map.of("pages", List.of(about)));
             mall.put("/api/settings/content", admin, edit).expect(200);
         }
     }
@@ -151,8 +161,11 @@ public final class SampleShop {
 
     /// Returns the key of the wine with its id in the shop.
     private Map.Entry<String, String> add(SampleWine wine) {
-        return Map.entry(
-                wine.key(), create("/api/products", wine.product(), "cellar-" + wine.key()));
+        return Map.entry(wine.key(), addProduct(wine.key(), wine.product()));
+    }
+
+    private String addProduct(String key, JsonNode product) {
+        return create("/api/products", translation.product(key, product), "cellar-" + key);
     }
 
     private void addDiscounts(SampleDiscounts discounts) {
@@ -167,7 +180,7 @@ public final class SampleShop {
         var release =
                 Map.of(
                         "name",
-                        RELEASE_NAME,
+                        translation.find("release.name").orElse(RELEASE_NAME),
                         "productId",
                         wine,
                         "quantity",
@@ -175,7 +188,11 @@ public final class SampleShop {
                         "hasWaitlist",
                         true,
                         "story",
-                        Map.of("text", RELEASE_STORY, "picture", uploadPicture()),
+                        Map.of(
+                                "text",
+                                translation.text("release.story", RELEASE_STORY),
+                                "picture",
+                                uploadPicture()),
                         "startsAt",
                         now.toString(),
                         "endsAt",

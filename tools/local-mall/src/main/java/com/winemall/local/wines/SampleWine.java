@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// A wine of a new mall: a real one, at about its price in a Korean shop.
+/// A wine of a new mall: a real one, at about its price in a Korean shop, in won.
 ///
 /// @param key part of the idempotency key with which the wine is created
 /// @param product the body of `POST /api/products`

@@ -2,6 +2,7 @@ package com.winemall.local.components;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.local.ports.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,8 @@ import java.util.Properties;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ComponentsTest {
 
@@ -59,10 +62,7 @@ class ComponentsTest {
                                                 service, Components.INSTANCES_MAX + 1),
                                 (one, _) -> one);
 
-        var ports =
-                components(everything).all().stream().flatMap(it -> it.ports().stream()).toList();
-
-        assertThat(ports).doesNotHaveDuplicates().hasSize(9 + 2 + 6 * 4);
+        assertThat(portsOf(everything)).doesNotHaveDuplicates().hasSize(9 + 2 + 6 * 4);
     }
 
     @Test
@@ -72,7 +72,7 @@ class ComponentsTest {
 
         components.register("order-service", components.instances("order-service", 2).reversed());
 
-        assertThat(registry())
+        assertThat(read(new InstanceRegistry(home).file()))
                 .hasSize(6)
                 .containsEntry("order-service", "http://127.0.0.1:8183,http://127.0.0.1:8083")
                 .containsEntry("user-service", "http://127.0.0.1:8081");
@@ -89,13 +89,55 @@ class ComponentsTest {
         assertThat(two.withInstances("order-service", 1)).isEqualTo(Settings.DEFAULT);
     }
 
+    @Test
+    void the_settings_of_an_earlier_version_get_the_defaults_of_newer_options() throws IOException {
+        Files.createDirectories(home.settings().getParent());
+        Files.writeString(
+                home.settings(),
+                """
+                {"port":8099,"paymentWindow":"PT5M","unattendedPaymentWindow":"PT24H",
+                 "limits":"wide","adultCheck":"OFF","oneProcess":true,"scale":{}}
+                """);
+
+        assertThat(Settings.load(home))
+                .contains(Settings.DEFAULT.withPort(8099).withOneProcess(true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void an_offset_moves_the_ports_of_all_components(boolean oneProcess) {
+        var standard = Settings.DEFAULT.withOneProcess(oneProcess);
+
+        var moved = portsOf(standard.withPorts(Ports.movedBy(1000)));
+
+        assertThat(moved).isEqualTo(portsOf(standard).stream().map(it -> it + 1000).toList());
+    }
+
+    @Test
+    void the_services_are_told_only_the_ports_that_are_not_their_defaults() throws IOException {
+        var ports = new Ports(8080, 0, Map.of("postgres", 20_001, "user-service", 20_002));
+
+        var file = ServiceDefaults.write(home, Settings.DEFAULT.withPorts(ports));
+
+        assertThat(read(home.directory().resolve(file)))
+                .isEqualTo(
+                        Map.of(
+                                "winemall.postgres.address", "127.0.0.1:20001",
+                                "winemall.services.user-service.address",
+                                        "http://127.0.0.1:20002"));
+    }
+
+    private List<Integer> portsOf(Settings settings) {
+        return components(settings).all().stream().flatMap(it -> it.ports().stream()).toList();
+    }
+
     private Components components(Settings settings) {
         return new Components(home, settings, false);
     }
 
-    private Map<Object, Object> registry() throws IOException {
+    private static Map<Object, Object> read(Path path) throws IOException {
         var lines = new Properties();
-        try (var file = Files.newBufferedReader(new InstanceRegistry(home).file())) {
+        try (var file = Files.newBufferedReader(path)) {
             lines.load(file);
         }
         return lines;

@@ -123,16 +123,7 @@ class PickupDemoTest {
 
     private boolean run(String adultCheck) throws InterruptedException {
         var address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-        var defaults = Settings.DEFAULT;
-        var settings =
-                new Settings(
-                        defaults.port(),
-                        defaults.paymentWindow(),
-                        defaults.unattendedPaymentWindow(),
-                        defaults.limits(),
-                        adultCheck,
-                        true,
-                        Map.of());
+        var settings = Settings.DEFAULT.withAdultCheck(adultCheck);
         var lee = new Customer("lee", "lee@example.com", "Lee", "lee");
         return new PickupDemo(
                         new MallClient(address),

@@ -43,16 +43,7 @@ class FaultPanelTest {
         stub("/api/sagas", token -> Map.of("readBy", token));
         gateway.start();
         var home = new MallHome(directory, directory.resolve("mall"));
-        var defaults = Settings.DEFAULT;
-        new Settings(
-                        gateway.getAddress().getPort(),
-                        defaults.paymentWindow(),
-                        defaults.unattendedPaymentWindow(),
-                        defaults.limits(),
-                        defaults.adultCheck(),
-                        true,
-                        Map.of())
-                .save(home);
+        Settings.DEFAULT.withPort(gateway.getAddress().getPort()).withOneProcess(true).save(home);
         panel = FaultPanelMain.start(home, 0);
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.winemall.local.client.MallClient;
+import com.winemall.local.country.Country;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -43,6 +44,7 @@ class SampleShopTest {
                 new SampleShop(
                         new MallClient(address),
                         "token",
+                        Country.KOREA,
                         Clock.systemUTC(),
                         new PrintWriter(Writer.nullWriter()));
     }

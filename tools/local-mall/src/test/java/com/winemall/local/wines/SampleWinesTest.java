@@ -2,9 +2,12 @@ package com.winemall.local.wines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.local.country.Country;
 import java.math.BigDecimal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -98,6 +101,28 @@ class SampleWinesTest {
                         "nameKo",
                         "producerKo",
                         "descriptionKo");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FR, descriptionFr, descriptionDe", "AT, descriptionDe, descriptionFr"})
+    void a_country_gets_each_description_in_its_own_language_only(
+            String country, String own, String other) {
+        var translation = new SampleTranslation(new Country(country));
+
+        assertThat(WINES)
+                .map(wine -> translation.product(wine.key(), wine.product()))
+                .allSatisfy(
+                        it -> assertThat(it.propertyNames()).contains(own).doesNotContain(other));
+    }
+
+    @Test
+    void korea_gets_the_wines_as_they_are_listed() {
+        var translation = new SampleTranslation(Country.KOREA);
+
+        assertThat(WINES)
+                .allSatisfy(wine ->
+                        assertThat(translation.product(wine.key(), wine.product()))
+                                .hasToString(wine.product().toString()));
     }
 
     private static void isAccepted(ProductRequest product) {
