@@ -41,6 +41,7 @@
     <module>deploy/all-in-one</module>
     <module>tools/simulators</module>
     <module>tools/local-mall</module>
+    <module>deploy/archive</module>
     <module>testing/shop</module>
     <module>testing/whole-shop</module>
     <module>deploy/k8s</module>
@@ -70,6 +71,8 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <opentelemetry-instrumentation.version>2.34.0-alpha</opentelemetry-instrumentation.version>
     <checker-qual.version>4.5.0</checker-qual.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <error-prone-annotations.version>2.50.0</error-prone-annotations.version>
     <picocli.version>4.7.7</picocli.version>
     <stripe.version>34.1.0</stripe.version>
     <!-- An update needs the commit of its blst for native-code.json. -->
@@ -132,6 +135,7 @@
     <!-- plugins -->
     <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
     <maven-antrun-plugin.version>3.2.0</maven-antrun-plugin.version>
+    <maven-assembly-plugin.version>3.8.0</maven-assembly-plugin.version>
     <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
     <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
@@ -378,6 +382,17 @@
         <groupId>org.checkerframework</groupId>
         <artifactId>checker-qual</artifactId>
         <version>${checker-qual.version}</version>
+      </dependency>
+      <dependency>
+        <!-- The programs would get different versions of this library and the next, but share them in the release archive. -->
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.errorprone</groupId>
+        <artifactId>error_prone_annotations</artifactId>
+        <version>${error-prone-annotations.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

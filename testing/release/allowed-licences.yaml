@@ -3,6 +3,7 @@
 Apache-2.0:
   - Apache 2
   - Apache 2.0
+  - Apache 2.0 License
   - Apache License 2.0
   - Apache License Version 2.0
   - Apache License version 2.0
@@ -10,6 +11,8 @@ Apache-2.0:
   - Apache License, version 2.0
   - The Apache License, Version 2.0
   - The Apache Software License, Version 2.0
+  - The Apache Software License, version 2.0
+0BSD: []
 MIT-0: []
 MIT:
   - (Apache-2.0 OR MIT)
@@ -27,6 +30,7 @@ BSD-3-Clause:
   - EDL 1.0
   - Eclipse Distribution License - v 1.0
   - Eclipse Distribution License v. 1.0
+  - Go License
   - The (New) BSD License
   - The BSD License
 Public Domain: []

@@ -34,6 +34,19 @@
     </dependency>
     <dependency>
       <groupId>com.winemall</groupId>
+      <artifactId>local-mall</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.winemall</groupId>
       <artifactId>simulators</artifactId>
       <version>${project.version}</version>
       <type>pom</type>

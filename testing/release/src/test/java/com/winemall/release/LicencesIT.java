@@ -37,7 +37,7 @@ class LicencesIT {
 
     /// The first of these only needs `LICENSE`, and the others need no notice.
     private static final Set<String> WITHOUT_NOTICE =
-            Set.of("Apache-2.0", "MIT-0", "Public Domain");
+            Set.of("Apache-2.0", "0BSD", "MIT-0", "Public Domain");
 
     /// Netty has written their native code itself, so its advisories name these artifacts.
     private static final Set<String> WITH_OWN_NATIVE_CODE =
@@ -213,6 +213,9 @@ class LicencesIT {
                 }
             }
         }
+        // The release archive also has the local mall's libraries.
+        Project.files(ROOT.resolve("tools/local-mall/target/lib"))
+                .forEach(jar -> sizes.put(nameOf(jar), jar.toFile().length()));
         jars.forEach(own -> sizes.remove(own.getName()));
         sizes.keySet().removeIf(name -> name.startsWith("spring-boot-jarmode-tools-"));
         return sizes;
