@@ -38,7 +38,7 @@ public class AdmissionQueue {
 
     /// Refreshes are timed for at least this rate, so that visitors return before they are due even
     /// if a throttled rate recovers.
-    private static final int ASSUMED_RATE_MIN = 150;
+    private static final int ASSUMED_RATE_MIN = 350;
 
     /// Stretches the refresh interval while the refreshes themselves overload the gateway.
     private static final int BACKPRESSURE_FACTOR = 3;

@@ -16,7 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import java.util.stream.DoubleStream;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 import reactor.core.Disposable;
@@ -44,16 +43,11 @@ public class LoadMonitor implements SmartLifecycle {
     private static final double SATURATED_CPU_LOAD = 0.9;
     private static final Duration SATURATED_REFRESH_LATENCY = Duration.ofSeconds(1);
 
-    /// The event loops wait this long for a processor if the gateway may use only some of the
-    /// machine's, which the CPU load does not show.
-    private static final double SATURATED_LAG_MILLIS = 5;
-
     /// Shorter samples of the CPU load would be too coarse, because the kernel counts in ticks.
     private static final Duration CPU_SAMPLE_MIN = Duration.ofMillis(250);
 
     // The targets of the buyers' backlog.
     private static final double QUEUEING_TARGET_MILLIS = 150;
-    private static final double PAYMENT_TARGET_MILLIS = 400;
     private static final double ENTRIES_TARGET = 200;
 
     /// The weight of a probe in the moving average of the lag.
@@ -95,7 +89,6 @@ public class LoadMonitor implements SmartLifecycle {
     /// Whether this machine, the gateway or user-service has no capacity for further visitors.
     boolean isSaturated() {
         return !admits(Priority.WATCHING)
-                || meanLagMillis() > SATURATED_LAG_MILLIS
                 || refreshLatency.get().compareTo(SATURATED_REFRESH_LATENCY) > 0
                 || cpuLoad() >= SATURATED_CPU_LOAD;
     }
@@ -111,21 +104,14 @@ public class LoadMonitor implements SmartLifecycle {
 
     /// Returns what waits of entries, checkouts, payments and staff, as a multiple of its target.
     double buyerBacklog() {
-        return DoubleStream.of(
-                        countedEntries.used() / ENTRIES_TARGET,
-                        serviceBulkhead.queueingDelay().toMillis() / QUEUEING_TARGET_MILLIS,
-                        serviceBulkhead.paymentLatency().toMillis() / PAYMENT_TARGET_MILLIS)
-                .max()
-                .orElseThrow();
+        return Math.max(
+                countedEntries.used() / ENTRIES_TARGET,
+                serviceBulkhead.queueingDelay().toMillis() / QUEUEING_TARGET_MILLIS);
     }
 
     /// Whether the event loops have been a second late on average. A single GC pause is not enough.
-    boolean isFarBehind() {
-        return meanLagMillis() > Priority.BROWSING.lagMax.toMillis();
-    }
-
-    private synchronized double meanLagMillis() {
-        return meanLagMillis;
+    synchronized boolean isFarBehind() {
+        return meanLagMillis > Priority.BROWSING.lagMax.toMillis();
     }
 
     /// Records a successful refresh. Failures do not count, so an outage throttles no visitor.

@@ -49,7 +49,6 @@ public class ServiceBulkhead {
                     TimeoutProfile.WEBHOOK);
 
     private final Map<Upstream, RecentDelay> delays = new ConcurrentHashMap<>();
-    private final RecentDelay paymentLatency = new RecentDelay();
     private final Map<Upstream, Pool<Object>> permits = new ConcurrentHashMap<>();
     private final Map<TimeoutProfile, Integer> limits;
     private final Map<Group, GroupQueue> groupQueues = new ConcurrentHashMap<>();
@@ -103,11 +102,6 @@ public class ServiceBulkhead {
                 .orElse(Duration.ZERO);
     }
 
-    /// How long the latest payment request took, with its wait in the service's queue.
-    public Duration paymentLatency() {
-        return paymentLatency.get();
-    }
-
     private <T> Supplier<Mono<T>> timed(Upstream upstream, Supplier<Mono<T>> call) {
         if (!BACKPRESSURE.contains(upstream.profile())) {
             return call;
@@ -116,9 +110,7 @@ public class ServiceBulkhead {
         long start = System.nanoTime();
         return () -> {
             delay.recordSince(start);
-            return upstream.profile() == TimeoutProfile.PAYMENT
-                    ? call.get().doOnSuccess(_ -> paymentLatency.recordSince(start))
-                    : call.get();
+            return call.get();
         };
     }
 

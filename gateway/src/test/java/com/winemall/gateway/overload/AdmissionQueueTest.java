@@ -81,7 +81,7 @@ class AdmissionQueueTest {
         var requests = IntStream.rangeClosed(0, 4_000).mapToObj(this::refresh).toList();
 
         assertThat(queue.held()).isEqualTo(AdmissionQueue.HEAD);
-        assertThat(requests.getLast()).isCompletedWithValue(new Waiting(4_000, 0, 20));
+        assertThat(requests.getLast()).isCompletedWithValue(new Waiting(4_000, 0, 11));
     }
 
     @Test
@@ -92,8 +92,8 @@ class AdmissionQueueTest {
         var requests = IntStream.rangeClosed(0, 4_000).mapToObj(this::refresh).toList();
         queue.advance(Duration.ofSeconds(25), 0);
 
-        assertThat(requests.get(1_500)).isCompletedWithValue(new Waiting(1_500, 0, 30));
-        assertThat(requests.getLast()).isCompletedWithValue(new Waiting(4_000, 0, 60));
+        assertThat(requests.get(1_500)).isCompletedWithValue(new Waiting(1_500, 0, 12));
+        assertThat(requests.getLast()).isCompletedWithValue(new Waiting(4_000, 0, 33));
         assertThat(queue.size()).isEqualTo(4_001);
     }
 
