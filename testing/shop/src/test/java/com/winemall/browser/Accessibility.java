@@ -42,6 +42,10 @@ final class Accessibility {
             }\
             """;
 
+    /// A card far from the viewport has only an estimated height, which its contents may exceed.
+    private static final String LAY_OUT =
+            "cards => cards.forEach(card => card.style.contentVisibility = 'visible')";
+
     /// The sum of all shifts since the page was opened.
     private static final String LAYOUT_SHIFT =
             """
@@ -182,6 +186,7 @@ final class Accessibility {
                 }
             }
             page.evaluate(Console.SHOW_ALL);
+            page.locator(".product-card").evaluateAll(LAY_OUT);
             note(page, AXE_VIOLATIONS, path + " violates rules of axe", violations);
             noteOverlaps(page, path + " on a desktop", violations);
             page.setViewportSize(PHONE_WIDTH, 640);
