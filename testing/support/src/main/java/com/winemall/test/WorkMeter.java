@@ -9,7 +9,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /// Prints what some work of a benchmark costs. CPU time and the number of statements depend less on
-/// other programs than the elapsed time does. It needs the embedded PostgreSQL.
+/// CPU contention than the elapsed time does. It needs the embedded PostgreSQL.
 public final class WorkMeter {
 
     private WorkMeter() {}
