@@ -17,8 +17,7 @@ import org.springframework.http.HttpStatus;
 import reactor.core.publisher.Mono;
 
 /// The page for a customer who leaves the waiting room after the release has sold out. It joins the
-/// waitlist with one small script and no WebSocket, so the queue moves faster than it would if each
-/// customer loaded the storefront (ADR 107).
+/// waitlist with one small script and no WebSocket (ADR 107).
 final class WaitlistPage {
 
     private static final String STYLE =

@@ -82,7 +82,7 @@ public class GuestSignUpHandler implements CommitOwner {
                 users.add(Optional.empty());
             }
         }
-        registerUsers.addGuests(users.stream().flatMap(Optional::stream).toList());
+        registerUsers.addWithoutClaim(users.stream().flatMap(Optional::stream).toList());
         var opened = sessions.open(logins).iterator();
         return users.stream().map(user -> user.map(it -> new Guest(it, opened.next()))).toList();
     }

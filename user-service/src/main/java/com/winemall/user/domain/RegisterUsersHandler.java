@@ -62,11 +62,11 @@ public class RegisterUsersHandler {
                 || users.findFirstBySharedEmailKeyAndPasswordHashOrderById(key, hash).isPresent()) {
             throw new EmailTakenException();
         }
-        store(List.of(user));
+        addWithoutClaim(List.of(user));
         return user;
     }
 
-    /// Returns a guest, which is not stored until it is [added][#addGuests].
+    /// Returns a guest, which is not stored until it is [added][#addWithoutClaim].
     public User guest(NewUser newUser) {
         var user = new User(ids.next(), newUser, clock.instant());
         user.becomeGuest(newUser.passwordHash());
@@ -75,11 +75,7 @@ public class RegisterUsersHandler {
 
     /// Takes no lock and looks nothing up, so neither the result nor the duration shows whether an
     /// address is known.
-    public void addGuests(List<User> guests) {
-        store(guests);
-    }
-
-    private void store(List<User> added) {
+    public void addWithoutClaim(List<User> added) {
         users.saveAllAndFlush(added);
         events.publishRegistrations(added);
     }

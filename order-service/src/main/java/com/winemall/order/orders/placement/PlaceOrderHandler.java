@@ -153,8 +153,6 @@ public class PlaceOrderHandler implements CommitOwner {
         commands.stream()
                 .filter(it -> it.mailboxHash() != null && blocked.contains(it.mailboxHash()))
                 .map(PlaceOrder::order)
-                // An order comes here again if its first commit has failed.
-                .filter(order -> !order.holds().heldForBlockedMailbox())
                 .forEach(Order::holdForBlockedMailboxFromStart);
     }
 

@@ -65,8 +65,8 @@ public final class PurchaseBench {
         load.run(Math.max(0, warmup - guests.get()), purchase);
         meter.measure("after " + guests + " purchases", "paid", purchases, purchase);
         sellOut();
-        if (ledger.totals().captured() - capturedBefore < paid.get() * OfferClient.PRICE) {
-            results.error("the provider has captured less than the paid bottles cost");
+        if (ledger.totals().captured() - capturedBefore != paid.get() * OfferClient.PRICE) {
+            results.error("the provider has not captured what the paid bottles cost");
         }
         results.printProblems(out);
         return results.errors.isEmpty();

@@ -176,9 +176,8 @@ public final class SaleBench {
             if (!hasPage) {
                 results.responses.addSince(clickAt);
                 results.withWaitlistPage.incrementAndGet();
-                return;
             }
-            var order = visit.click(clickAt);
+            var order = hasPage ? visit.click(clickAt) : null;
             visit.stayUntil(
                     now() + between(THINKING_MIN, order == null ? LOSERS_STAY_MAX : THINKING_MAX));
             if (order != null) {

@@ -91,7 +91,7 @@ final class Visit {
         long startedAt = now();
         var document = tab.get(sale.page()).text();
         if (document.contains("<fieldset data-release=")) {
-            joinOnWaitlistPage(document, arrival);
+            joinOnWaitlistPage(document, arrival, startedAt);
             return false;
         }
         if (arrival != Arrival.WITH_PASSWORD) {
@@ -123,8 +123,9 @@ final class Visit {
     }
 
     /// Sends what `waitlist/index.ts` does.
-    private void joinOnWaitlistPage(String document, Arrival arrival) {
+    private void joinOnWaitlistPage(String document, Arrival arrival, long startedAt) {
         Assets.inDocument(document).forEach(tab::get);
+        results.loads.addSince(startedAt);
         long clickAt = now() + between(SaleBench.REACTION_MIN, SaleBench.REACTION_MAX);
         var refreshKey = UUID.randomUUID().toString();
         retryRefresh(refreshKey, arrival == Arrival.REFRESHING ? refresh(refreshKey, 1) : 0);

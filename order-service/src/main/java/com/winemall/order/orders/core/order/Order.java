@@ -108,11 +108,8 @@ public final class Order {
                         .withHolds(holds().withPostponedUntil(first.holds().postponedUntil())));
     }
 
-    /// Puts an order on hold before it is placed.
+    /// Puts an order on hold before it is stored. Idempotent, because a failed commit is retried.
     public void holdForBlockedMailboxFromStart() {
-        if (state().conditions() != null) {
-            throw new IllegalStateException("order " + id() + " is already placed");
-        }
         revision.prepare(it -> it.withHolds(holds().withHeldForBlockedMailbox(true)));
     }
 
