@@ -7,7 +7,7 @@ import com.winemall.coupon.code.NormalizedCode;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.Clock;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.UUID;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.web.bind.annotation.RestController;
@@ -62,7 +62,7 @@ class CouponRepairController implements CouponRepairApi {
                 discountCodes
                         .lock(
                                 List.of(body.promoCode()),
-                                mailboxHash == null ? Set.of() : Set.of(mailboxHash))
+                                mailboxHash == null ? Map.of() : Map.of(body.customerId(), mailboxHash))
                         .stream()
                         .findFirst()
                         .filter(it ->

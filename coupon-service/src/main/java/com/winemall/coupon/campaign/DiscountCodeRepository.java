@@ -4,6 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CampaignId;
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.PageOf;
@@ -15,7 +16,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
@@ -146,19 +146,19 @@ public class DiscountCodeRepository {
         return PageOf.of(content, paging, total);
     }
 
-    Optional<DiscountCodeUsage> find(PromoCode promoCode, Set<String> mailboxHashes) {
+    Optional<DiscountCodeUsage> find(PromoCode promoCode, Map<CustomerId, String> mailboxHashes) {
         return read(CURRENT, List.of(promoCode), mailboxHashes).stream().findFirst();
     }
 
     /// Locks the codes until the transaction ends. Their uses are counted by later statements,
     /// which see what was committed while this one waited for its locks.
     public List<DiscountCodeUsage> lock(
-            Collection<PromoCode> promoCodes, Set<String> mailboxHashes) {
+            Collection<PromoCode> promoCodes, Map<CustomerId, String> mailboxHashes) {
         return read(CURRENT + "for no key update", promoCodes, mailboxHashes);
     }
 
     private List<DiscountCodeUsage> read(
-            String sql, Collection<PromoCode> promoCodes, Set<String> mailboxHashes) {
+            String sql, Collection<PromoCode> promoCodes, Map<CustomerId, String> mailboxHashes) {
         var codes =
                 promoCodes.stream()
                         .flatMap(it -> DiscountCode.normalise(it).stream())
@@ -173,7 +173,9 @@ public class DiscountCodeRepository {
                         new DiscountCodeUsage(
                                 code,
                                 code.usesMax() == null ? 0 : uses(code),
-                                usesBy(mailboxHashes, code)))
+                                code.usesPerCustomer() == null
+                                        ? Map.of()
+                                        : usesBy(mailboxHashes, code)))
                 .toList();
     }
 
@@ -189,17 +191,27 @@ public class DiscountCodeRepository {
                 .single();
     }
 
-    private Map<String, Integer> usesBy(Set<String> mailboxHashes, DiscountCode code) {
+    /// A use without a mailbox counts for the mailbox that its account has now.
+    private Map<String, Integer> usesBy(Map<CustomerId, String> mailboxHashes, DiscountCode code) {
         return jdbc.sql(
                         """
                         select mailbox_hash, count(*) as uses
-                        from redemption
-                        where discount_code_id = :id and state = 'REDEEMED'
-                          and mailbox_hash = any(:mailboxHashes::text[])
+                        from (select mailbox_hash
+                              from redemption
+                              where discount_code_id = :id and state = 'REDEEMED'
+                                and mailbox_hash = any(:mailboxHashes::text[])
+                              union all
+                              select account.mailbox_hash
+                              from redemption
+                              join unnest(:customers::uuid[], :mailboxHashes::text[])
+                                  as account (id, mailbox_hash) on account.id = redeemed_by
+                              where discount_code_id = :id and state = 'REDEEMED'
+                                and redemption.mailbox_hash is null) as used
                         group by mailbox_hash
                         """)
                 .param("id", code.id().value())
-                .param("mailboxHashes", texts(mailboxHashes, hash -> hash))
+                .param("customers", texts(mailboxHashes.keySet(), CustomerId::value))
+                .param("mailboxHashes", texts(mailboxHashes.values(), hash -> hash))
                 .query(RecordMapper.toMap(String.class, Integer.class));
     }
 }

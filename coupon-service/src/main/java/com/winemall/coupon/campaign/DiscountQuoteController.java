@@ -1,5 +1,6 @@
 package com.winemall.coupon.campaign;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.contracts.pricing.WineSelection;
 import com.winemall.coupon.CouponApiProblem;
@@ -19,7 +20,7 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.time.Clock;
-import java.util.Set;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -70,7 +71,8 @@ class DiscountQuoteController {
             HttpServletRequest request) {
         var customer = caller == null ? null : caller.id();
         var mailboxHash = caller == null ? null : caller.confirmedMailboxHash();
-        Set<String> mailboxHashes = mailboxHash == null ? Set.of() : Set.of(mailboxHash);
+        Map<CustomerId, String> mailboxHashes =
+                customer == null || mailboxHash == null ? Map.of() : Map.of(customer, mailboxHash);
         var usage =
                 attempts.attempt(
                                 customer,

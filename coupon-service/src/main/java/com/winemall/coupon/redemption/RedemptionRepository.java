@@ -3,6 +3,7 @@ package com.winemall.coupon.redemption;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static java.util.stream.Collectors.toSet;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
@@ -20,11 +21,12 @@ import com.winemall.starter.database.jdbc.SqlTable;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -97,15 +99,18 @@ class RedemptionRepository {
         return new RedemptionBatch(now, coupons, usages, redemptionsOf(coupons, orders));
     }
 
-    private static Set<String> mailboxHashesOf(List<? extends CouponCommand> commands) {
-        return commands.stream()
-                .flatMap(command ->
-                        switch (command) {
-                            case CheckCoupon it -> Stream.ofNullable(it.mailboxHash());
-                            case RedeemCoupon it -> Stream.ofNullable(it.mailboxHash());
-                            case ReturnCoupon _ -> Stream.empty();
-                        })
-                .collect(toSet());
+    private static Map<CustomerId, String> mailboxHashesOf(List<? extends CouponCommand> commands) {
+        Map<CustomerId, String> hashes = new HashMap<>();
+        for (var command : commands) {
+            switch (command) {
+                case CheckCoupon it when it.mailboxHash() != null ->
+                        hashes.put(it.customerId(), it.mailboxHash());
+                case RedeemCoupon it when it.mailboxHash() != null ->
+                        hashes.put(it.customerId(), it.mailboxHash());
+                case CheckCoupon _, RedeemCoupon _, ReturnCoupon _ -> {}
+            }
+        }
+        return hashes;
     }
 
     /// A revoked coupon is read as one that expired long ago, so that an instance whose clock is

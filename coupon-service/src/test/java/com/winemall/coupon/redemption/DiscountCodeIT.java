@@ -380,6 +380,19 @@ class DiscountCodeIT {
     }
 
     @Test
+    void a_use_without_a_mailbox_counts_for_its_account() {
+        var id = create(Map.of()).text("id");
+        edit(id, Map.of());
+        var unconfirmed = orderOfNewAccount(null);
+        handle(unconfirmed);
+
+        edit(id, Map.of("usesPerCustomer", 1));
+
+        assertRejected(order(unconfirmed.customerId()), PromoCodeProblem.USED);
+        assertThat(handle(order(anna))).isInstanceOf(CouponRedeemed.class);
+    }
+
+    @Test
     void the_audit_finds_a_limit_that_is_exceeded_after_an_edit() {
         var id = create(Map.of()).text("id");
         handle(order(anna));
