@@ -92,7 +92,7 @@
               <classifier>exec</classifier>
               <type>jar</type>
               <includeArtifactIds>coupon-service,gateway,notification-service,order-orchestrator,order-service,product-service,user-service</includeArtifactIds>
-              <includes>BOOT-INF/classpath.idx,BOOT-INF/classes/application*.yaml,BOOT-INF/classes/db/migration/*.sql</includes>
+              <includes>BOOT-INF/classpath.idx,BOOT-INF/classes/application*.yaml,BOOT-INF/classes/db/migration/*.sql,BOOT-INF/classes/db/format-1/*</includes>
               <outputDirectory>${project.build.outputDirectory}/services</outputDirectory>
               <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
               <stripVersion>true</stripVersion>

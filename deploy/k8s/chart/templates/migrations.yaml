@@ -26,7 +26,7 @@ spec:
 {{- /* On a busy node, a login with TLS takes a Job longer than a request would wait for it. */}}
 {{- $_ := set $variables "SPRING_DATASOURCE_HIKARI_CONNECTIONTIMEOUT" "30000" }}
 {{- range $name, $value := $service.settings }}
-  {{- if regexMatch "^(WINEMALL_(POSTGRES_|DATABASE$)|SPRING_(DATASOURCE|FLYWAY)_|LOGGING_STRUCTURED_)" $name }}
+  {{- if regexMatch "^(WINEMALL_(POSTGRES_|DATABASE$|CONVERSIONCONFIRMED$)|SPRING_(DATASOURCE|FLYWAY)_|LOGGING_STRUCTURED_)" $name }}
     {{- $_ := set $variables $name $value }}
   {{- end }}
 {{- end -}}

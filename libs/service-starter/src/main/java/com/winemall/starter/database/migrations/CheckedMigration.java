@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.Location;
@@ -20,8 +21,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Fails fast on an incompatible database, before anything is written to it.
 ///
+/// @param conversion brings a database of an earlier format to the first migration of each schema
 /// @param migration the strategy that runs for each library and for the service, if all checks pass
-record CheckedMigration(FlywayMigrationStrategy migration) implements FlywayMigrationStrategy {
+record CheckedMigration(Consumer<List<Flyway>> conversion, FlywayMigrationStrategy migration)
+        implements FlywayMigrationStrategy {
 
     private static final String HISTORY = "flyway_schema_history";
 
@@ -38,6 +41,7 @@ record CheckedMigration(FlywayMigrationStrategy migration) implements FlywayMigr
         var jdbc = JdbcClient.create(settings.getDataSource());
         LocaleCheck.requireUnicode(jdbc);
         var schemas = schemasOf(settings);
+        conversion.accept(schemas);
         var migrations = schemas.stream().flatMap(it -> Stream.of(it.info().all())).toList();
         requireUnchanged(migrations);
         VersionGuards.requireKnownData(jdbc, migrations);
@@ -82,7 +86,7 @@ record CheckedMigration(FlywayMigrationStrategy migration) implements FlywayMigr
                 .filter(it -> !it.getState().isFailed())
                 .allMatch(MigrationInfo::isChecksumMatching)) {
             throw new InvalidSettingException(
-                    "The database was created by an incompatible version, such as 1.x or an unreleased build. This version cannot migrate it, and has changed nothing",
+                    "The database was created by an incompatible version, such as an unreleased build. This version cannot migrate it, and has changed nothing",
                     "Use an empty database, or the version that created this one. For the local mall, run ./mall up --fresh, which deletes all data");
         }
     }

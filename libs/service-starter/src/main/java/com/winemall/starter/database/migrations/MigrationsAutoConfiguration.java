@@ -1,5 +1,7 @@
 package com.winemall.starter.database.migrations;
 
+import com.winemall.starter.database.format1.Format1Conversion;
+import com.winemall.starter.database.format1.Format1Wait;
 import java.time.Clock;
 import java.time.Duration;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -16,17 +18,29 @@ public class MigrationsAutoConfiguration {
 
     @Bean
     FlywayMigrationStrategy migrationStrategy(Settings settings, Clock clock) {
-        return new CheckedMigration(
-                switch (settings.migrations()) {
-                    case RUN, ONLY -> OnlineMigration::migrate;
-                    case AWAIT -> new AwaitSchemaStrategy(settings.migrationsAwaitMax(), clock);
-                });
+        return settings.strategy(clock);
     }
 
     /// @param migrations whether this process migrates the schema
     /// @param migrationsAwaitMax the timeout of [Migrations#AWAIT]
+    /// @param conversionConfirmed whether this process may convert a database of an earlier format
     @ConfigurationProperties("winemall")
     record Settings(
             @DefaultValue("run") Migrations migrations,
-            @DefaultValue("5m") Duration migrationsAwaitMax) {}
+            @DefaultValue("5m") Duration migrationsAwaitMax,
+            boolean conversionConfirmed) {
+
+        FlywayMigrationStrategy strategy(Clock clock) {
+            return switch (migrations) {
+                case RUN, ONLY ->
+                        new CheckedMigration(
+                                new Format1Conversion(conversionConfirmed),
+                                OnlineMigration::migrate);
+                case AWAIT ->
+                        new CheckedMigration(
+                                new Format1Wait(migrationsAwaitMax, clock),
+                                new AwaitSchemaStrategy(migrationsAwaitMax, clock));
+            };
+        }
+    }
 }

@@ -1,5 +1,7 @@
 package com.winemall.starter.database.migrations;
 
+import com.winemall.starter.database.migrations.MigrationsAutoConfiguration.Settings;
+import java.time.Clock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -22,16 +24,15 @@ final class MigrationsOnlyInitializer
     @Override
     public void initialize(ConfigurableApplicationContext service) {
         var environment = service.getEnvironment();
-        var migrations = Binder.get(environment).bind("winemall.migrations", Migrations.class);
-        if (migrations.orElse(Migrations.RUN) != Migrations.ONLY) {
+        var settings = Binder.get(environment).bindOrCreate("winemall", Settings.class);
+        if (settings.migrations() != Migrations.ONLY) {
             return;
         }
         try (var migrating = new AnnotationConfigApplicationContext()) {
             migrating.setEnvironment(environment);
             migrating.register(Migrating.class);
             migrating.registerBean(
-                    FlywayMigrationStrategy.class,
-                    () -> new CheckedMigration(OnlineMigration::migrate));
+                    FlywayMigrationStrategy.class, () -> settings.strategy(Clock.systemUTC()));
             migrating.refresh();
         }
         log.info("schema migrated");

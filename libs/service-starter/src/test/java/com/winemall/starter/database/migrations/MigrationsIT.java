@@ -94,7 +94,7 @@ class MigrationsIT {
 
     @Test
     void neither_added_columns_nor_unused_features_nor_known_data_stop_a_version() {
-        var checked = new CheckedMigration(_ -> {});
+        var checked = new CheckedMigration(_ -> {}, _ -> {});
         checked.migrate(flyway);
         migrate();
         addHolidays();
@@ -224,8 +224,26 @@ class MigrationsIT {
         assertThat(history.query().listOfRows()).isEqualTo(before);
     }
 
+    @Test
+    void only_exits_with_3_for_a_database_of_format_1_until_it_may_convert_it() throws Exception {
+        Flyway.configure()
+                .dataSource(url, USER, PASSWORD)
+                .locations("classpath:made-up/old")
+                .load()
+                .migrate();
+        var scripts = "--spring.flyway.locations=classpath:made-up/db/migration";
+
+        var checked = run("only", scripts);
+        var converted = run("only", scripts, "--winemall.conversion-confirmed=true");
+
+        assertThat(checked.exitCode()).as(checked.output()).isEqualTo(3);
+        assertThat(checked.output()).containsPattern("Description:\\s+.*is ready to be converted");
+        assertThat(converted.exitCode()).as(converted.output()).isZero();
+        assertThat(tables()).containsExactlyInAnyOrder("bottle", "flyway_schema_history");
+    }
+
     private void migrate() {
-        new CheckedMigration(OnlineMigration::migrate).migrate(flyway);
+        new CheckedMigration(_ -> {}, OnlineMigration::migrate).migrate(flyway);
     }
 
     private void noteMigration(int rank, String version) {
@@ -243,7 +261,7 @@ class MigrationsIT {
     }
 
     private void awaitSchema(Duration max) {
-        new CheckedMigration(new AwaitSchemaStrategy(max, Clock.systemUTC())).migrate(flyway);
+        new CheckedMigration(_ -> {}, new AwaitSchemaStrategy(max, Clock.systemUTC())).migrate(flyway);
     }
 
     private List<String> tables() {

@@ -1,0 +1,1 @@
+insert into bottle (id, colour) select id, lower(tint::text) from format_1.flask;

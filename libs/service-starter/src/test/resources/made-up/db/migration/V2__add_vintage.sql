@@ -1,0 +1,1 @@
+alter table bottle add column vintage integer;

@@ -1,0 +1,1 @@
+insert into flask (tint, is_open) values ('RED', false), ('RED', false);
