@@ -8,13 +8,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.Map;
 import java.util.Objects;
 import org.springframework.boot.DefaultApplicationArguments;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 
 /// Runs the simulators that are given a port, in one process: `--mailbox-port=8025
-/// --supplier-port=8090 --payments-port=8091 --beacon-port=8093`.
+/// --supplier-port=8090 --payments-port=8091 --beacon-port=8093`. `--convert-format-1=DIRECTORY`
+/// runs [Format1Files] instead.
 public final class SimulatorsApplication {
 
     private static final Map<String, Class<?>> SIMULATORS =
@@ -26,8 +28,13 @@ public final class SimulatorsApplication {
 
     private SimulatorsApplication() {}
 
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws IOException, SQLException {
         var options = new DefaultApplicationArguments(arguments);
+        var earlierData = options.getOptionValues("convert-format-1");
+        if (earlierData != null) {
+            Format1Files.convert(Path.of(earlierData.getFirst()));
+            return;
+        }
         var chosen =
                 SIMULATORS.keySet().stream()
                         .filter(name -> options.containsOption(name + "-port"))

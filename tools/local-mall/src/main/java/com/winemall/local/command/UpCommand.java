@@ -122,6 +122,11 @@ public final class UpCommand implements Runnable {
         var components = context.components();
         var idle = components.all().stream().filter(component -> !component.isRunning()).toList();
         try {
+            var upgrade = new Format1Upgrade(context.home(), components, out);
+            if (upgrade.isNeeded()) {
+                starter.start(components.beforeServices());
+                upgrade.run();
+            }
             var infrastructure = starter.begin(components.infrastructure());
             infrastructure.await(components.beforeServices());
             var services = starter.begin(components.services());

@@ -156,6 +156,16 @@ public final class Components {
         launcher.makeStartCaches();
     }
 
+    /// Migrates the database of a service in a process of its own, and returns its exit code.
+    public int migrate(String service, String setting) {
+        return launcher.run(ALL_IN_ONE, launcher.migration(service, setting));
+    }
+
+    /// Runs a task of the simulators' program, and returns its exit code.
+    public int runSimulators(String task) {
+        return launcher.run(SIMULATORS, launcher.simulatorsTask(task));
+    }
+
     /// The page on which the other components can be killed. The shop does not need it.
     public Component faultPanel() {
         return faultPanel;

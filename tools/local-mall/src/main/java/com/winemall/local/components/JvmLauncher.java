@@ -60,6 +60,15 @@ final class JvmLauncher {
     ///
     /// @param command the `java` arguments
     ProcessHandle start(String component, List<String> command) {
+        return launch(component, command).toHandle();
+    }
+
+    /// Like [#start], but waits for the exit code.
+    int run(String component, List<String> command) {
+        return launch(component, command).onExit().join().exitValue();
+    }
+
+    private Process launch(String component, List<String> command) {
         var fullCommand = Stream.concat(Stream.of(java()), command.stream()).toList();
         var log = Redirect.appendTo(home.log(component).toFile());
         try {
@@ -72,7 +81,7 @@ final class JvmLauncher {
             builder.environment().putIfAbsent("MALLOC_ARENA_MAX", "2");
             var process = builder.start();
             process.getOutputStream().close();
-            return process.toHandle();
+            return process;
         } catch (IOException e) {
             throw new UncheckedIOException(component + " cannot be started", e);
         }
@@ -81,12 +90,24 @@ final class JvmLauncher {
     /// Each service has its own log file. The file of the process has only lines that belong to no
     /// service.
     List<String> allInOne() {
-        var command = cached("all-in-one", allInOneOptions());
+        var command = allInOneWith(cached("all-in-one", allInOneOptions()));
+        command.add("@" + AllInOneProcess.settingsFile(home));
+        return command;
+    }
+
+    List<String> migration(String service, String setting) {
+        var command = allInOneWith(allInOneOptions());
+        command.addAll(commonSettings());
+        command.addAll(List.of("--migrate=" + service, setting));
+        return command;
+    }
+
+    private List<String> allInOneWith(List<String> options) {
+        List<String> command = new ArrayList<>(options);
         command.add("-Dlogback.configurationFile=logback-files.xml");
         command.add("-Dwinemall.logs=" + home.logs());
         command.add("-Dall-in-one.control-port=" + ports.of(Port.CONTROL));
         command.add(app(ALL_IN_ONE).mainClass());
-        command.add("@" + AllInOneProcess.settingsFile(home));
         return command;
     }
 
@@ -103,6 +124,12 @@ final class JvmLauncher {
         command.add("--data=" + home.data());
         command.add("--local-bar=" + LocalBar.write(home, ports));
         command.addAll(List.of(arguments));
+        return command;
+    }
+
+    List<String> simulatorsTask(String task) {
+        var command = simulatorsOptions();
+        command.addAll(List.of(app(SIMULATORS).mainClass(), task));
         return command;
     }
 
