@@ -16,6 +16,14 @@ language sql immutable strict
 return (select coalesce(jsonb_agg(format_1.renamed(method, 'way', 'method') order by position), '[]')
         from jsonb_array_elements(offered) with ordinality as element (method, position));
 
+-- Converts a JSON array of DeliveryZone. A VAT that was saved under 1.1.0 has no list of rate changes.
+create function format_1.delivery_zones(zones jsonb) returns jsonb
+language sql immutable strict
+return (select coalesce(jsonb_agg(
+            case when jsonb_typeof(zone -> 'vat') = 'object' and zone #>> '{vat,changes}' is null
+                 then jsonb_set(zone, '{vat,changes}', '[]') else zone end order by position), '[]')
+        from jsonb_array_elements(zones) with ordinality as element (zone, position));
+
 -- Converts the JSON of ShopSettings, which may lack any section.
 create function format_1.settings(document jsonb) returns jsonb
 language sql immutable strict
@@ -26,6 +34,8 @@ return (select coalesce(jsonb_object_agg(
                  when name = 'limits' then format_1.renamed(section, 'reservedUnitsMax', 'backorderUnitsMax')
                  when name = 'waysToPay' and jsonb_typeof(section -> 'offered') = 'array'
                      then jsonb_set(section, '{offered}', format_1.offered_methods(section -> 'offered'))
+                 when name = 'delivery' and jsonb_typeof(section -> 'zones') = 'array'
+                     then jsonb_set(section, '{zones}', format_1.delivery_zones(section -> 'zones'))
                  else section end), '{}')
         from jsonb_each(document) as entry (name, section));
 

@@ -41,7 +41,8 @@ record Format1Database(JdbcTemplate jdbc) {
         }
         var inFlight =
                 folders.stream()
-                        .flatMap(it -> texts(it.script("check.sql").text()).stream())
+                        .flatMap(it -> it.check().stream())
+                        .flatMap(query -> texts(query).stream())
                         .toList();
         if (!inFlight.isEmpty()) {
             throw rejection(

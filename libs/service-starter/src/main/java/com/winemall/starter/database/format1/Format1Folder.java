@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
@@ -25,7 +26,14 @@ record Format1Folder(Flyway flyway) {
 
     /// Returns the version of the last migration in a complete history of format 1.
     String lastMigration() {
-        return script("last-migration.txt").text().strip();
+        return Script.of(file("last-migration.txt")).text().strip();
+    }
+
+    /// Returns the query that lists the work in flight, or empty if every state converts.
+    Optional<String> check() {
+        return Optional.of(file("check.sql"))
+                .filter(Resource::exists)
+                .map(it -> Script.of(it).text());
     }
 
     /// Returns the migration that creates the schema into which the rows are copied.
@@ -38,10 +46,6 @@ record Format1Folder(Flyway flyway) {
 
     Script migration(MigrationInfo migration) {
         return Script.of(resources().getResource(migrations() + "/" + migration.getScript()));
-    }
-
-    Script script(String name) {
-        return Script.of(resources().getResource(folder() + "/" + name));
     }
 
     /// Returns the scripts that copy the rows, in the order in which they run.
@@ -59,6 +63,10 @@ record Format1Folder(Flyway flyway) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private Resource file(String name) {
+        return resources().getResource(folder() + "/" + name);
     }
 
     private String migrations() {

@@ -1,2 +1,0 @@
--- Every state of a coupon converts. The pools and the sagas have their own checks.
-select '' where false
