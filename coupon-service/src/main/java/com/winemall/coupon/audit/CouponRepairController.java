@@ -62,7 +62,9 @@ class CouponRepairController implements CouponRepairApi {
                 discountCodes
                         .lock(
                                 List.of(body.promoCode()),
-                                mailboxHash == null ? Map.of() : Map.of(body.customerId(), mailboxHash))
+                                mailboxHash == null
+                                        ? Map.of()
+                                        : Map.of(body.customerId(), mailboxHash))
                         .stream()
                         .findFirst()
                         .filter(it ->

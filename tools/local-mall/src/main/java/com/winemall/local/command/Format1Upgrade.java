@@ -52,7 +52,8 @@ record Format1Upgrade(MallHome home, Components components, PrintWriter out) {
     /// Returns the failure, if any.
     private Optional<String> migrate(String service, boolean isConfirmed) {
         var log = StartLog.fromNowOn(home.log(service));
-        int exitCode = components.migrate(service, "--winemall.conversion-confirmed=" + isConfirmed);
+        int exitCode =
+                components.migrate(service, "--winemall.conversion-confirmed=" + isConfirmed);
         return exitCode == 0 || exitCode == READY
                 ? Optional.empty()
                 : Optional.of(

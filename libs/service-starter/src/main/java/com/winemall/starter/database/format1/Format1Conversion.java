@@ -83,7 +83,8 @@ public record Format1Conversion(boolean isConfirmed) implements Consumer<List<Fl
     private static void createBaseline(JdbcTemplate jdbc, Format1Folder folder) {
         var baseline = folder.baseline();
         run(jdbc, folder.migration(baseline));
-        jdbc.update("delete from %s where version not in ('0', '1')".formatted(folder.historyTable()));
+        jdbc.update(
+                "delete from %s where version not in ('0', '1')".formatted(folder.historyTable()));
         jdbc.update(
                 "update %s set checksum = ? where version = '1'".formatted(folder.historyTable()),
                 baseline.getResolvedChecksum());

@@ -67,7 +67,8 @@ record Format1Database(JdbcTemplate jdbc) {
     }
 
     private List<String> lastHeartbeat() {
-        return texts("select sum(number) || ' ' || max(marked_at) from database_mark having count(*) > 0");
+        return texts(
+                "select sum(number) || ' ' || max(marked_at) from database_mark having count(*) > 0");
     }
 
     private InvalidSettingException rejection(String reason, String action) {

@@ -261,7 +261,8 @@ class MigrationsIT {
     }
 
     private void awaitSchema(Duration max) {
-        new CheckedMigration(_ -> {}, new AwaitSchemaStrategy(max, Clock.systemUTC())).migrate(flyway);
+        new CheckedMigration(_ -> {}, new AwaitSchemaStrategy(max, Clock.systemUTC()))
+                .migrate(flyway);
     }
 
     private List<String> tables() {
