@@ -20,7 +20,9 @@ public final class OnlineMigration {
     private static final Map<String, String> SESSION_LOCK =
             Map.of("flyway.postgresql.transactional.lock", "false");
 
-    private static final int UNLIMITED = -1;
+    /// Flyway keeps the meaning of -1 in a static field, which any other `Flyway` of the JVM
+    /// resets. A wait for the lock would then fail at once.
+    private static final int UNLIMITED = Integer.MAX_VALUE;
 
     private OnlineMigration() {}
 
