@@ -112,8 +112,9 @@ left join (select sha256(convert_to(email_key || E'\nsecond factor', 'UTF8')) as
            from format_1.member
            join format_1.second_factor on customer_id = id) as renamed using (address_hash);
 
+-- The prefix makes TwoFactorKeyConversion re-encrypt a secret. The key of the recovery codes has not changed.
 insert into two_factor (customer_id, secret, confirmed, last_step, recovery_codes)
-select customer_id, secret, confirmed, last_step, recovery_codes from format_1.second_factor;
+select customer_id, 'format-1:'::bytea || secret, confirmed, last_step, recovery_codes from format_1.second_factor;
 
 insert into passkey (id, customer_id, credential_id, public_key, sign_count, name, created_at, last_used_at)
 select id, customer_id, credential_id, public_key, sign_count, name, created_at, last_used_at from format_1.passkey;

@@ -34,21 +34,20 @@ public class ServiceSecret {
     }
 
     public SecretKey keyFor(Purpose purpose) {
-        return keys.computeIfAbsent(purpose, this::derive);
+        return keys.computeIfAbsent(purpose, it -> derive(it.name(), it.algorithm));
     }
 
-    private SecretKey derive(Purpose purpose) {
+    /// Derives a key without caching it. Prefer [#keyFor].
+    public SecretKey derive(String label, String algorithm) {
         try {
             return KDF.getInstance("HKDF-SHA256")
                     .deriveKey(
-                            purpose.algorithm,
+                            algorithm,
                             HKDFParameterSpec.ofExtract()
                                     .addIKM(secret)
-                                    .thenExpand(
-                                            purpose.name().getBytes(StandardCharsets.UTF_8),
-                                            KEY_BYTES));
+                                    .thenExpand(label.getBytes(StandardCharsets.UTF_8), KEY_BYTES));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("cannot derive the key for " + purpose, e);
+            throw new IllegalStateException("cannot derive the key for " + label, e);
         }
     }
 
