@@ -144,6 +144,21 @@ class RoutesIT {
     }
 
     @Test
+    void the_links_in_delivered_emails_keep_working() {
+        var client = Client.of(port);
+        var sale = "0198c0de-0000-7000-8000-000000000001?lang=fr";
+
+        var unsubscribed =
+                client.post(
+                        "/api/advertising/unsubscribe?token=t", "Origin", "https://email.example");
+
+        assertThat(unsubscribed.service()).isEqualTo("user-service");
+        assertThat(unsubscribed.json().path("uri").asString())
+                .isEqualTo("/api/marketing/unsubscribe?token=t");
+        assertThat(client.get("/events/" + sale).header("Location")).isEqualTo("/sales/" + sale);
+    }
+
+    @Test
     void the_public_keys_are_published() {
         var response = Client.of(port).get("/.well-known/jwks.json");
 

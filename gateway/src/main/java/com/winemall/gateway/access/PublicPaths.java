@@ -60,7 +60,10 @@ public final class PublicPaths {
                     "/api/ses/notifications");
 
     private static final List<PathPattern> UNSUBSCRIBE_LINKS =
-            patterns("/api/marketing/unsubscribe", "/api/restock-subscriptions/unsubscribe");
+            patterns(
+                    "/api/marketing/unsubscribe",
+                    "/api/advertising/unsubscribe",
+                    "/api/restock-subscriptions/unsubscribe");
 
     private PublicPaths() {}
 

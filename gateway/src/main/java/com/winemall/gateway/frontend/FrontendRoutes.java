@@ -3,6 +3,7 @@ package com.winemall.gateway.frontend;
 import static org.springframework.web.reactive.function.server.RequestPredicates.methods;
 import static org.springframework.web.reactive.function.server.RequestPredicates.path;
 
+import java.net.URI;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.springframework.boot.reactor.netty.NettyRouteProvider;
@@ -69,6 +70,7 @@ class FrontendRoutes {
         return routes.route(
                         reading.and(path("/console/barcodes/{digits:[0-9]{10}}")),
                         FrontendRoutes::barcode)
+                .route(reading.and(path("/events/{id:[0-9a-f-]{36}}")), FrontendRoutes::toSale)
                 .route(
                         reading.and(path("/console/**")).and(FrontendRoutes::isFromBrowser),
                         request -> notFound(request, documents, Bundle.CONSOLE))
@@ -83,6 +85,13 @@ class FrontendRoutes {
                 .contentType(MediaType.valueOf("image/svg+xml"))
                 .cacheControl(FOREVER)
                 .bodyValue(Barcode.of(request.pathVariable("digits")));
+    }
+
+    /// Delivered emails link to a sale under `/events`.
+    private static Mono<ServerResponse> toSale(ServerRequest request) {
+        var query = request.uri().getRawQuery();
+        var sale = "/sales/" + request.pathVariable("id") + (query == null ? "" : "?" + query);
+        return ServerResponse.permanentRedirect(URI.create(sale)).build();
     }
 
     private static boolean isFromBrowser(ServerRequest request) {

@@ -40,6 +40,11 @@ class Routes {
     /// Only the routes under this path get the browser's cookies.
     private static final String SESSION = "/api/session";
 
+    private static final String UNSUBSCRIBE = "/api/marketing/unsubscribe";
+
+    /// Delivered emails link to this path. One-click unsubscribe allows no redirect (RFC 8058).
+    private static final String UNSUBSCRIBE_ALIAS = "/api/advertising/unsubscribe";
+
     private final RoutingSettings settings;
     private final RouteLocatorBuilder.Builder routes;
 
@@ -136,7 +141,8 @@ class Routes {
                 "/api/auth/password-resets");
         add(USER_SERVICE, CREDENTIALS, "/api/auth/**");
         add(USER_SERVICE, CREDENTIALS, SESSION + "/**");
-        add(USER_SERVICE, ORDINARY, "/api/login-providers", "/api/marketing/unsubscribe");
+        add(USER_SERVICE, ORDINARY, "/api/login-providers", UNSUBSCRIBE);
+        add(USER_SERVICE, ORDINARY, UNSUBSCRIBE_ALIAS);
         add(USER_SERVICE, EXPORT, "/api/users/imports/**", "/api/customer-groups/*/claim-links");
         add(USER_SERVICE, ORDINARY, "/api/keys/**");
         add(USER_SERVICE, OPERATIONS, "/api/customer-groups/**");
@@ -173,6 +179,9 @@ class Routes {
                                     filters.preserveHostHeader();
                                     if (!paths[0].startsWith(SESSION)) {
                                         filters.removeRequestHeader(HttpHeaders.COOKIE);
+                                    }
+                                    if (paths[0].equals(UNSUBSCRIBE_ALIAS)) {
+                                        filters.setPath(UNSUBSCRIBE);
                                     }
                                     return profile == DOCUMENTS
                                             ? filters.setPath("/v3/api-docs")
