@@ -261,7 +261,6 @@ test("a line of the outcomes cannot be left out", async () => {
 test.each<[string, Outcome[]]>([
   ["CANCELLED", [...ordered, ["CANCELLED", "red", 1, 2, { by: "STAFF" }]]],
   ["PAID", [...ordered, ["PAID", "red", 1, 2, { reason: "STAFF_INVOLVED" }]]],
-  ["PAID", [...ordered, ["PAID", "red", 1, 2, { at: END }]]],
   ["PAID", [...ordered, ["PAID", "red", 1, 2, { at: END, dueAt: "2024-01-03T00:00:00Z" }]]],
   [
     "CANCELLED",
@@ -298,6 +297,21 @@ test("a payment within the order's own deadline is no intervention", async () =>
   const outcomes: Outcome[] = [...ordered, ["PAID", "red", 1, 2, { at: END, dueAt: END }]];
 
   expect((await verified(publish({ round: {}, outcomes }))).outcomes?.interventions).toEqual([]);
+});
+
+test("a payment without a stated deadline is no intervention", async () => {
+  const outcomes: Outcome[] = [...ordered, ["PAID", "red", 1, 2, { at: END }]];
+
+  expect((await verified(publish({ round: {}, outcomes }))).outcomes?.interventions).toEqual([]);
+});
+
+test("a list with only the terms of the draw is verified without outcomes", async () => {
+  const listEnd = { paymentSeconds: undefined, minimumBottles: undefined, waysToPay: undefined };
+
+  const verdict = await verified(publish({ round: {}, listEnd }));
+
+  expect(verdict.rankings).toHaveLength(2);
+  expect(verdict.outcomes).toBeUndefined();
 });
 
 test("an expiry in which staff had a part is not reported as going by the rules", async () => {

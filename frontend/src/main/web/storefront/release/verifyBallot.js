@@ -206,9 +206,16 @@ async function readList(evidence, advance) {
   const hasEachPersonOnce = lots.every((it, index) => it.person > (lots[index - 1]?.person ?? ""));
   demand(hasEachPersonOnce, "LIST_CHANGED", "the list is not sorted, or has a person twice");
   checkTermsOfDraw(terms, evidence.sale);
-  checkTermsOfSale(terms, lots, evidence.sale);
+  if (hasTermsOfSale(terms)) checkTermsOfSale(terms, lots, evidence.sale);
   return { lots, terms };
 }
+
+/**
+ * A list may state only the terms of the draw. Its ballot then has no outcomes.
+ * @param {object} terms
+ * @returns {boolean}
+ */
+const hasTermsOfSale = (terms) => "paymentSeconds" in terms;
 
 /**
  * @param {boolean} holds
@@ -473,7 +480,7 @@ async function rank({ sha256 }, lots, item, prefix, advance) {
  * @param {ListEnd} terms
  */
 async function checkOutcomes(evidence, resultHash, rankings, terms) {
-  if (!evidence.outcomes) return undefined;
+  if (!evidence.outcomes || !hasTermsOfSale(terms)) return undefined;
   const { rows } = await readChained(
     evidence,
     evidence.outcomes,

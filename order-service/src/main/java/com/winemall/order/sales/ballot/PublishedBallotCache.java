@@ -128,7 +128,7 @@ public class PublishedBallotCache {
         if (file == BallotFileKind.RESULT) {
             return new Edition("admissions", result, 1, Integer.MAX_VALUE);
         }
-        var outcomes = records.outcomes().orElseThrow();
+        var outcomes = records.outcomes().orElseThrow(() -> notPublished("It has no outcome file"));
         return new Edition(
                 "outcomes",
                 outcomes.lines() == 0 ? result : outcomes.lastHash(),

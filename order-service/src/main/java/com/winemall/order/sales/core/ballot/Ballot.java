@@ -89,7 +89,11 @@ public record Ballot(
 
     /// @param hash the hash of the list's last line
     /// @param quantities the units of each item that are drawn
-    /// @param receipt the signed hash
+    /// @param receipt the signed hash, which only a finished ballot may lack
     public record ClosedList(
-            String hash, Instant closedAt, int lots, List<Integer> quantities, String receipt) {}
+            String hash,
+            Instant closedAt,
+            int lots,
+            List<Integer> quantities,
+            @Nullable String receipt) {}
 }

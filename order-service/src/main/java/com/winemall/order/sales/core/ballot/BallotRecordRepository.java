@@ -28,7 +28,7 @@ public interface BallotRecordRepository {
 
     void store(OutcomeFile outcomes);
 
-    /// Returns empty until the list has closed.
+    /// Returns empty until the list has closed. A finished ballot may also have none.
     Optional<OutcomeFile> outcomes();
 
     /// Returns entries that are not withdrawn, in the order of their persons.

@@ -64,7 +64,7 @@ final class BallotOutcomePublisher {
     /// Writes the lines for all that has happened since the ballot's last transaction. Call
     /// [#store] at the end of this one.
     ///
-    /// @return empty before the result is published
+    /// @return empty before the result is published, and for a ballot without an outcome file
     static Optional<BallotOutcomePublisher> caughtUp(
             LockedOffer offer, @Nullable String resultHash) {
         var records = offer.first().records.ballot();
@@ -74,9 +74,9 @@ final class BallotOutcomePublisher {
             return Optional.empty();
         }
         var publisher =
-                new BallotOutcomePublisher(offer, records.outcomes().orElseThrow(), resultHash);
-        publisher.catchUp(records.trackedLots());
-        return Optional.of(publisher);
+                records.outcomes().map(it -> new BallotOutcomePublisher(offer, it, resultHash));
+        publisher.ifPresent(it -> it.catchUp(records.trackedLots()));
+        return publisher;
     }
 
     private void catchUp(List<TrackedLot> all) {

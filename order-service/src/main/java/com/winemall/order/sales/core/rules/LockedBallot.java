@@ -168,7 +168,7 @@ public final class LockedBallot {
                                         first.plan.name(),
                                         closed.hash(),
                                         terms.drawAt(),
-                                        closed.receipt(),
+                                        Objects.requireNonNull(closed.receipt()),
                                         first.now));
             }
         }
