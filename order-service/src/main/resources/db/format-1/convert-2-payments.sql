@@ -50,6 +50,19 @@ from format_1.destination_change;
 insert into duplicate_payment (order_id, amount, is_unrefunded, found_at)
 select order_id, amount, is_left, found_at from format_1.second_payment;
 
+-- Format 1 has no emails about these refunds, or about offline money that settled a balance. The audit would have
+-- them sent late. V13 keeps the table.
+create table offline_email_start (
+    at timestamptz primary key
+);
+
+insert into offline_email_start (at)
+select max(at)
+from (select greatest(recorded_at, withdrawn_at) from money_entry
+      union all
+      select found_at from duplicate_payment) as money (at)
+having count(*) > 0;
+
 -- Reconciliation
 
 insert into payment_difference (order_id, kind, status, amount, provider_status, provider_amount, reference,

@@ -100,6 +100,7 @@ class TableOwnersTest {
                             "booking_cursor",
                             "booking_figures",
                             "booking_line_figures",
+                            "offline_email_start",
                             "shipped_bottles"),
                     "banktransfers",
                     List.of("bank_transfer", "bank_statement_answer"),

@@ -267,6 +267,21 @@ class PaymentMethodsIT {
         assertDueEmails(order, "ORDER_PAID", "OFFLINE_PAYMENT_RECORDED RECEIVED 9000 1");
     }
 
+    @Test
+    void the_audit_expects_no_email_for_money_from_before_its_start() {
+        var order = awaitingTransfer();
+        record(order, "RECEIVED", 9_000);
+
+        jdbc.sql("insert into offline_email_start (at) values ('infinity')").update();
+        try {
+            var due = shop.admin.get("/audit/due-emails?ids=" + order).expect(200).body();
+
+            assertThat(due.at("/0/items").toString()).isEqualTo("[]");
+        } finally {
+            jdbc.sql("delete from offline_email_start").update();
+        }
+    }
+
     /// Also asserts that a repair could write each of them.
     private void assertDueEmails(OrderId order, String... items) {
         assertThat(

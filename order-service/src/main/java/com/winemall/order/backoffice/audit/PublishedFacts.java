@@ -73,6 +73,7 @@ class PublishedFacts {
                                      where duplicate_payment.order_id = customer_order.id and not is_unrefunded)
                                    as money (what, amount, at)
                                where offline_payment is not null and at > placed_at
+                                 and money.at > all (select offline_email_start.at from offline_email_start)
                                union all
                                select 'WITHDRAWAL_CONFIRMED ' || floor(extract(epoch from requested_at) * 1000),
                                       requested_at
