@@ -261,6 +261,7 @@ test("a line of the outcomes cannot be left out", async () => {
 test.each<[string, Outcome[]]>([
   ["CANCELLED", [...ordered, ["CANCELLED", "red", 1, 2, { by: "STAFF" }]]],
   ["PAID", [...ordered, ["PAID", "red", 1, 2, { reason: "STAFF_INVOLVED" }]]],
+  ["PAID", [...ordered, ["PAID", "red", 1, 2, { at: END }]]],
   ["PAID", [...ordered, ["PAID", "red", 1, 2, { at: END, dueAt: "2024-01-03T00:00:00Z" }]]],
   [
     "CANCELLED",
@@ -295,12 +296,6 @@ test.each<[string, Outcome[]]>([
 
 test("a payment within the order's own deadline is no intervention", async () => {
   const outcomes: Outcome[] = [...ordered, ["PAID", "red", 1, 2, { at: END, dueAt: END }]];
-
-  expect((await verified(publish({ round: {}, outcomes }))).outcomes?.interventions).toEqual([]);
-});
-
-test("a payment without a stated deadline is no intervention", async () => {
-  const outcomes: Outcome[] = [...ordered, ["PAID", "red", 1, 2, { at: END }]];
 
   expect((await verified(publish({ round: {}, outcomes }))).outcomes?.interventions).toEqual([]);
 });

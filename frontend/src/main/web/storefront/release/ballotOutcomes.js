@@ -151,10 +151,10 @@ class Wine {
         return !isOrdered && units === holds;
       case "PAID":
         claim.isPaid = true;
-        // Without `dueAt` the deadline is unknown. A time that cannot be parsed counts as late.
-        line.isLate =
-          dueAt !== undefined &&
-          ![this.deadlineOf(claim), Date.parse(dueAt)].some((it) => Date.parse(at) <= it + SKEW);
+        // A time that cannot be parsed counts as late.
+        line.isLate = ![this.deadlineOf(claim), Date.parse(dueAt ?? "")].some(
+          (deadline) => Date.parse(at) <= deadline + SKEW,
+        );
         return isOrdered && !isPaid && units === holds;
       case "LAPSED":
         return (
