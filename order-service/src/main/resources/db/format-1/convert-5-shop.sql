@@ -9,18 +9,6 @@ insert into audited_data_loss (service, noticed_at) select service, noticed_at f
 
 insert into shop_picture (name, type, content) select name, type, content from format_1.shop_picture;
 
--- The starter's script has converted the keys of the settings in force. The next two statements convert
--- values that only this service and, through it, the gateway use.
-
--- A zone's VAT that was saved under 1.1.0 has no list of rate changes.
-update shop_settings
-set document = jsonb_set(document::jsonb, '{delivery,zones}', (
-    select jsonb_agg(case when jsonb_typeof(zone -> 'vat') = 'object' and zone #>> '{vat,changes}' is null
-                          then jsonb_set(zone, '{vat,changes}', '[]') else zone end
-                     order by position)
-    from jsonb_array_elements(document::jsonb #> '{delivery,zones}') with ordinality as element (zone, position)))::text
-where document::jsonb #> '{delivery,zones,0}' is not null;
-
 -- The Markdown of content pages may link to the shop's releases.
 update shop_settings
 set document = jsonb_set(document::jsonb, '{content}',
