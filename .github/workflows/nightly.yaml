@@ -22,6 +22,7 @@ jobs:
           - load
           - replicas
           - update
+          - formats
           - growth
           - simulations
           - mutations
@@ -36,7 +37,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-          # The parts "update" and "containers" build the previous release from the history.
+          # The parts "update", "formats" and "containers" build earlier releases from the history.
           fetch-depth: 0
       - uses: ./.github/actions/toolchain
       - run: .ci/full --exhaustive ${{ matrix.part }}

@@ -1,5 +1,6 @@
 package com.winemall.wholeshop;
 
+import java.io.IOException;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -12,6 +13,14 @@ final class MallDatabases {
             List.of("users", "products", "orders", "coupons", "orchestrator", "notifications");
 
     private MallDatabases() {}
+
+    /// Returns the statements that would create the database's schema.
+    static List<String> schemaOf(String database) throws IOException {
+        var url = "postgresql://%1$s:%1$s@127.0.0.1:15432/%1$s".formatted(database);
+        var dump =
+                InstalledProgram.named("pg_dump").run("--schema-only", "--restrict-key=fixed", url);
+        return List.of(dump.split(";\n", -1));
+    }
 
     /// Returns the first column of the statement's rows, if it has any.
     static List<String> run(String database, String sql, Object... values) {

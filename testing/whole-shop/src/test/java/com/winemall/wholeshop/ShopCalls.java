@@ -12,6 +12,7 @@ import com.winemall.local.client.OfferClient;
 import com.winemall.local.ports.Port;
 import com.winemall.local.ports.Ports;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -40,6 +41,7 @@ final class ShopCalls {
                             "line1", "110 Sejong-daero, Jung-gu, Seoul"));
 
     private static final int CUSTOMERS = 100;
+    private static final int PAGE_SIZE = 100;
 
     private final MallClient client;
     private final Iterator<Customer> customers;
@@ -51,6 +53,12 @@ final class ShopCalls {
         this.client = client;
         logIn();
         this.customers = new CustomerFactory(Ports.STANDARD, admin).create(CUSTOMERS).iterator();
+    }
+
+    ShopCalls(MallClient client, List<Customer> customers) {
+        this.client = client;
+        logIn();
+        this.customers = customers.iterator();
     }
 
     /// Gets a new token for the administrator, which also counts as a recent login.
@@ -76,6 +84,16 @@ final class ShopCalls {
 
     JsonNode get(String path) {
         return client.get(path, admin).expect(200).body();
+    }
+
+    /// Reads all pages of a list.
+    List<JsonNode> list(String path) {
+        var pages = path + (path.contains("?") ? "&" : "?") + "size=" + PAGE_SIZE + "&page=";
+        List<JsonNode> elements = new ArrayList<>();
+        for (int page = 0; elements.size() == page * PAGE_SIZE; page++) {
+            get(pages + page).get("content").forEach(elements::add);
+        }
+        return elements;
     }
 
     MallResponse post(String path, Object body) {

@@ -255,16 +255,20 @@ final class UnfinishedWork {
         };
     }
 
-    Continuation loginAndApiKey() {
+    Continuation login() {
         var user = new CustomerFactory(Ports.STANDARD, shop.admin()).withLogins(1, 1).getFirst();
-        var till = Map.of("name", "Till", "roles", List.of("CELLAR"));
-        var key = shop.post("/api/keys", till).expect(201).body().get("key").asString();
-        var wine = shop.offers().wine("At the POS", 2);
         return () -> {
             client.post("/api/auth/refresh", null, Map.of("refreshToken", user.refreshToken()))
                     .expect(200);
             client.login(user.email(), user.password());
+        };
+    }
 
+    Continuation apiKey() {
+        var till = Map.of("name", "Till", "roles", List.of("CELLAR"));
+        var key = shop.post("/api/keys", till).expect(201).body().get("key").asString();
+        var wine = shop.offers().wine("At the POS", 2);
+        return () -> {
             var sold = List.of(Map.of("productId", wine, "quantity", -1));
             var report = Map.of("kind", "DIFFERENCES", "reference", "receipt-1", "lines", sold);
             client.post("/api/products/stock-updates", key, report).expect(200);

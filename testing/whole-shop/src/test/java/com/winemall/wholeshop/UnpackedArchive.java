@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The release archive as a user without privileges installs it: in a read-only directory, and
 /// linked from the `PATH`. The home directory is otherwise empty, and its path has a space.
@@ -80,24 +79,10 @@ final class UnpackedArchive implements AutoCloseable {
     @Override
     public void close() throws IOException {
         run("mall down; chmod -R u+w 'my programs'");
-        stopMakingStartCaches();
+        MallScript.stopMakingStartCaches(data());
         var kept = Files.createDirectories(Path.of("target/killed-mall/logs/archive"));
         InstalledProgram.named("cp")
                 .run("-R", new MallHome(root, data()).logs() + "/.", kept.toString());
         MallHome.deleteRecursively(root);
-    }
-
-    /// These processes outlive the mall, and would write to the directory while it is deleted.
-    private void stopMakingStartCaches() throws IOException {
-        try (var files = Files.newDirectoryStream(data().resolve("run"), "start-cache-*.json")) {
-            for (var file : files) {
-                ProcessHandle.of(JsonMapper.shared().readTree(file).get("pid").asLong())
-                        .filter(it -> it.info().commandLine().orElse("").contains(root.toString()))
-                        .ifPresent(shell -> {
-                            shell.descendants().forEach(ProcessHandle::destroyForcibly);
-                            shell.onExit().join();
-                        });
-            }
-        }
     }
 }

@@ -62,7 +62,8 @@ class UpdateIT {
                                 work.box(),
                                 work.halfPaidTransfer(),
                                 work.releaseWithWaitlist(),
-                                work.loginAndApiKey(),
+                                work.login(),
+                                work.apiKey(),
                                 work.openPageWithPasskey(page)));
         beginOrders();
 

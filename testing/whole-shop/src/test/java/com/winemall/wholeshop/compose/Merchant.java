@@ -5,26 +5,19 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.MallResponse;
 import com.winemall.local.client.OfferClient;
-import java.math.BigInteger;
-import java.nio.ByteBuffer;
+import com.winemall.wholeshop.AuthenticatorApp;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import tools.jackson.databind.JsonNode;
 
 /// The first administrator of a shop that has no simulators, and so demands two-factor
 /// authentication.
 final class Merchant {
-
-    private static final String BASE_32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
-    private static final int SECRET_BYTES = 20;
 
     private final MallClient shop;
     private final String email;
@@ -69,7 +62,10 @@ final class Merchant {
     private void setUpTwoFactor() throws GeneralSecurityException {
         var path = "/api/users/me/two-factor";
         var secret = post(path, Map.of("password", password)).expect(201).body().get("secret");
-        var confirmed = post(path + "/confirmation", Map.of("code", totp(secret.asString())));
+        var confirmed =
+                post(
+                        path + "/confirmation",
+                        Map.of("code", AuthenticatorApp.codeFor(secret.asString())));
         this.recoveryCodes = confirmed.expect(200).body().get("recoveryCodes").iterator();
         logIn();
     }
@@ -177,20 +173,5 @@ final class Merchant {
 
     private MallResponse post(String path, Object body) {
         return shop.post(path, token, body);
-    }
-
-    /// Computes the code that an authenticator app shows now (RFC 6238).
-    private static String totp(String secret) throws GeneralSecurityException {
-        // The leading 1 keeps the zeros with which a secret may begin.
-        var number = BigInteger.ONE;
-        for (char digit : secret.toCharArray()) {
-            number = number.shiftLeft(5).add(BigInteger.valueOf(BASE_32.indexOf(digit)));
-        }
-        var mac = Mac.getInstance("HmacSHA1");
-        mac.init(new SecretKeySpec(number.toByteArray(), 1, SECRET_BYTES, "HmacSHA1"));
-        long step = Instant.now().getEpochSecond() / 30;
-        var hash = mac.doFinal(ByteBuffer.allocate(Long.BYTES).putLong(step).array());
-        int code = ByteBuffer.wrap(hash).getInt(hash[hash.length - 1] & 0xf) & Integer.MAX_VALUE;
-        return "%06d".formatted(code % 1_000_000);
     }
 }
