@@ -18,7 +18,14 @@ public class MigrationsAutoConfiguration {
 
     @Bean
     FlywayMigrationStrategy migrationStrategy(Settings settings, Clock clock) {
-        return settings.strategy(clock);
+        var awaitMax = settings.migrationsAwaitMax();
+        return switch (settings.migrations()) {
+            case RUN, ONLY -> settings.migratingStrategy();
+            case AWAIT ->
+                    new CheckedMigration(
+                            new Format1Wait(awaitMax, clock),
+                            new AwaitSchemaStrategy(awaitMax, clock));
+        };
     }
 
     /// @param migrations whether this process migrates the schema
@@ -30,17 +37,9 @@ public class MigrationsAutoConfiguration {
             @DefaultValue("5m") Duration migrationsAwaitMax,
             boolean conversionConfirmed) {
 
-        FlywayMigrationStrategy strategy(Clock clock) {
-            return switch (migrations) {
-                case RUN, ONLY ->
-                        new CheckedMigration(
-                                new Format1Conversion(conversionConfirmed),
-                                OnlineMigration::migrate);
-                case AWAIT ->
-                        new CheckedMigration(
-                                new Format1Wait(migrationsAwaitMax, clock),
-                                new AwaitSchemaStrategy(migrationsAwaitMax, clock));
-            };
+        FlywayMigrationStrategy migratingStrategy() {
+            return new CheckedMigration(
+                    new Format1Conversion(conversionConfirmed), OnlineMigration::migrate);
         }
     }
 }

@@ -1,7 +1,6 @@
 package com.winemall.starter.database.migrations;
 
 import com.winemall.starter.database.migrations.MigrationsAutoConfiguration.Settings;
-import java.time.Clock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -31,8 +30,7 @@ final class MigrationsOnlyInitializer
         try (var migrating = new AnnotationConfigApplicationContext()) {
             migrating.setEnvironment(environment);
             migrating.register(Migrating.class);
-            migrating.registerBean(
-                    FlywayMigrationStrategy.class, () -> settings.strategy(Clock.systemUTC()));
+            migrating.registerBean(FlywayMigrationStrategy.class, settings::migratingStrategy);
             migrating.refresh();
         }
         log.info("schema migrated");

@@ -133,8 +133,9 @@ class Format1IT {
     }
 
     private void start(Migrations migrations, boolean isConfirmed) {
-        new Settings(migrations, TIMEOUT, isConfirmed)
-                .strategy(Clock.systemUTC())
+        new MigrationsAutoConfiguration()
+                .migrationStrategy(
+                        new Settings(migrations, TIMEOUT, isConfirmed), Clock.systemUTC())
                 .migrate(
                         Flyway.configure()
                                 .dataSource(database)
