@@ -4,7 +4,6 @@ import com.winemall.starter.database.commit.CommitOwner;
 import com.winemall.starter.database.commit.GroupCommit;
 import com.winemall.starter.database.commit.Linger;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.tokens.Role;
 import com.winemall.user.account.ProofOfWorkService.Solution;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.NewUser;
@@ -57,14 +56,7 @@ public class GuestSignUpHandler implements CommitOwner {
     public Guest handle(GuestSignUp guest, @Nullable String userAgent) {
         var email = new EmailAddress(guest.email());
         var proof = proofs.require(email, guest.proof()).orElse(null);
-        var user =
-                new NewUser(
-                        email,
-                        guest.name(),
-                        passwords.none(),
-                        guest.locale(),
-                        Role.CUSTOMER,
-                        false);
+        var user = NewUser.withoutPassword(email, guest.name(), guest.locale(), passwords);
         return commits.commit(new SignUp(user, proof, userAgent))
                 .orElseThrow(() -> proofs.proofRequired(email));
     }

@@ -1,7 +1,6 @@
 package com.winemall.user.account;
 
 import com.winemall.contracts.Language;
-import com.winemall.tokens.Role;
 import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.EmailTakenException;
@@ -86,9 +85,7 @@ public class SignUpHandler {
     }
 
     private User register(EmailAddress email, boolean confirmed, String name, Language language) {
-        var user =
-                registerUsers.signUp(
-                        new NewUser(email, name, passwords.none(), language, Role.CUSTOMER, false));
+        var user = registerUsers.signUp(NewUser.withoutPassword(email, name, language, passwords));
         if (confirmed) {
             confirmEmail.confirm(user, email);
         } else {

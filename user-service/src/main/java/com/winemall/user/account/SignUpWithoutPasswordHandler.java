@@ -1,7 +1,5 @@
 package com.winemall.user.account;
 
-import com.winemall.contracts.Language;
-import com.winemall.tokens.Role;
 import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.MarketingChoice;
@@ -55,9 +53,7 @@ public class SignUpWithoutPasswordHandler {
         var user =
                 users.findLockedByEmailKey(email.key())
                         .filter(User::isOnlySubscriber)
-                        .orElseGet(() ->
-                                registerUsers.handle(
-                                        newUser(email, signUp.name(), signUp.locale())));
+                        .orElseGet(() -> register(email, signUp));
         user.markBeganWithLink();
         if (user.isUnclaimed()) {
             claimAccount.claim(user, signUp.name(), signUp.locale());
@@ -70,7 +66,8 @@ public class SignUpWithoutPasswordHandler {
         return user;
     }
 
-    private NewUser newUser(EmailAddress email, String name, Language language) {
-        return new NewUser(email, name, passwords.none(), language, Role.CUSTOMER, false);
+    private User register(EmailAddress email, LinkSignUp signUp) {
+        return registerUsers.handle(
+                NewUser.withoutPassword(email, signUp.name(), signUp.locale(), passwords));
     }
 }

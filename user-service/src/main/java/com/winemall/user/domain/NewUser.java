@@ -2,6 +2,7 @@ package com.winemall.user.domain;
 
 import com.winemall.contracts.Language;
 import com.winemall.tokens.Role;
+import com.winemall.user.password.PasswordHasher;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /// A sign-up whose password is hashed.
@@ -28,6 +29,12 @@ public record NewUser(
             Role role,
             boolean verified) {
         this(email, name, passwordHash, locale, role, verified, true);
+    }
+
+    /// A customer who has chosen the language, and whose address and age are yet to be checked.
+    public static NewUser withoutPassword(
+            EmailAddress email, String name, Language locale, PasswordHasher passwords) {
+        return new NewUser(email, name, passwords.none(), locale, Role.CUSTOMER, false);
     }
 
     /// Returns the same user with a language that is only a default. Emails use it, but the

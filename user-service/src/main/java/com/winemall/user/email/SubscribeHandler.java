@@ -3,7 +3,6 @@ package com.winemall.user.email;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.SaleId;
 import com.winemall.starter.secret.Secret;
-import com.winemall.tokens.Role;
 import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.MarketingChoice;
@@ -87,6 +86,6 @@ class SubscribeHandler {
         var address = email.value();
         var name = address.substring(Math.max(0, address.length() - NAME_LENGTH_MAX));
         return registerUsers.addSubscriber(
-                new NewUser(email, name, passwords.none(), language, Role.CUSTOMER, false));
+                NewUser.withoutPassword(email, name, language, passwords));
     }
 }
