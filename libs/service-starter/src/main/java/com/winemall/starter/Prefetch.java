@@ -3,7 +3,6 @@ package com.winemall.starter;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.springframework.core.task.support.ContextPropagatingTaskDecorator;
 
@@ -33,11 +32,7 @@ public final class Prefetch<T> {
 
     /// Waits for the result, or throws what the read has thrown.
     public T get() {
-        try {
-            return result.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
+        return Futures.join(result);
     }
 
     private static final class OneAhead<T> implements Iterator<T> {

@@ -1,5 +1,6 @@
 package com.winemall.starter.database.commit;
 
+import com.winemall.starter.Futures;
 import com.winemall.starter.Outage;
 import com.winemall.starter.Worker;
 import io.opentelemetry.api.trace.Span;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -78,17 +78,7 @@ public final class GroupCommit<T, R> extends Worker {
         if (!isRunning() && queue.remove(pending)) {
             throw new OverloadedException(name);
         }
-        try {
-            return pending.result().join();
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof RuntimeException failure) {
-                throw failure;
-            }
-            if (e.getCause() instanceof Error failure) {
-                throw failure;
-            }
-            throw e;
-        }
+        return Futures.join(pending.result());
     }
 
     /// Starts before the web server and stops after it.
