@@ -121,10 +121,7 @@ class BoxController {
                 all.stream()
                         .filter(it -> !it.id().equals(order.id()) && !it.status().isEnded())
                         .toList();
-        var shown =
-                order.customerId().equals(caller.id())
-                        ? others.stream().map(it -> OrderView.of(it, caller)).toList()
-                        : views.forStaff(caller, others);
+        var shown = views.inBoxWith(caller, order, others);
         var together =
                 others.stream().filter(order.dispatch()::travelsWith).map(Order::id).toList();
         return new Box(

@@ -28,7 +28,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import java.net.URI;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -224,8 +223,6 @@ class OrderController {
     @GetMapping("/{id}")
     OrderView find(Caller caller, @PathVariable UUID id) {
         var order = OrderAccess.asCustomerOrStaff(orders, caller, id);
-        return order.customerId().equals(caller.id())
-                ? OrderView.of(order, caller)
-                : views.read(caller, List.of(order)).getFirst();
+        return views.readAsCustomerOrStaff(caller, order);
     }
 }

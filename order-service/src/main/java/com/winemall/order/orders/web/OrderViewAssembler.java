@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/// Builds the staff's view of orders, with what an integration needs to fulfil them.
+/// Builds the view of orders that fits the reader, with what an integration needs to fulfil them.
 ///
 /// An API key gets the current SKUs, with one lookup per response. Orders do not store them: a
 /// merchant often adds or corrects SKUs while orders are open, and a stored one could by then
 /// belong to another vintage. People need none, so the console works without product-service.
 ///
-/// Call it outside a transaction. Both methods throw `SERVICE_UNAVAILABLE` if the lookup fails,
+/// Call it outside a transaction. All methods throw `SERVICE_UNAVAILABLE` if the lookup fails,
 /// because a line without a SKU means that its wine has none.
 @Component
 public class OrderViewAssembler {
@@ -44,6 +44,20 @@ public class OrderViewAssembler {
         return views(canShip ? cellar.send(orders) : orders, found);
     }
 
+    /// Like [#read], but the order's own customer gets the customer's view.
+    public OrderView readAsCustomerOrStaff(Caller reader, Order order) {
+        return owns(reader, order)
+                ? OrderView.of(order, reader)
+                : read(reader, List.of(order)).getFirst();
+    }
+
+    /// Returns the views of the other orders in this order's box, and changes no order.
+    public List<OrderView> inBoxWith(Caller reader, Order order, List<Order> others) {
+        return owns(reader, order)
+                ? others.stream().map(it -> OrderView.of(it, reader)).toList()
+                : forStaff(reader, others);
+    }
+
     private Map<ProductId, String> skusFor(Caller reader, List<Order> orders) {
         if (!isApiKey(reader)) {
             return Map.of();
@@ -58,6 +72,10 @@ public class OrderViewAssembler {
 
     private static List<OrderView> views(List<Order> orders, Map<ProductId, String> skus) {
         return orders.stream().map(it -> OrderView.forStaff(it, skus)).toList();
+    }
+
+    private static boolean owns(Caller reader, Order order) {
+        return order.customerId().equals(reader.id());
     }
 
     private static boolean isApiKey(Caller reader) {
