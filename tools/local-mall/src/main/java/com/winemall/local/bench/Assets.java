@@ -21,20 +21,23 @@ final class Assets {
 
     static List<String> of(Tab tab, String page) {
         Set<String> found = new LinkedHashSet<>();
-        add(tab, IN_DOCUMENT, tab.get(page).text(), found);
+        add(tab, inDocument(tab.get(page).text()), found);
         return List.copyOf(found);
     }
 
     /// The files that a document names itself.
     static List<String> inDocument(String document) {
-        return IN_DOCUMENT.matcher(document).results().map(it -> DIRECTORY + it.group(1)).toList();
+        return paths(IN_DOCUMENT, document);
     }
 
-    private static void add(Tab tab, Pattern names, String text, Set<String> found) {
-        for (var name : names.matcher(text).results().toList()) {
-            var path = DIRECTORY + name.group(1);
+    private static List<String> paths(Pattern names, String text) {
+        return names.matcher(text).results().map(it -> DIRECTORY + it.group(1)).toList();
+    }
+
+    private static void add(Tab tab, List<String> paths, Set<String> found) {
+        for (var path : paths) {
             if (found.add(path) && path.endsWith(".js")) {
-                add(tab, IN_SCRIPT, tab.get(path).text(), found);
+                add(tab, paths(IN_SCRIPT, tab.get(path).text()), found);
             }
         }
     }
