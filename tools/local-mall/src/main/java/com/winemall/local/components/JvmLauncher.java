@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The commands that start the mall's JVMs.
 final class JvmLauncher {
@@ -36,6 +37,8 @@ final class JvmLauncher {
     private final InstanceRegistry registry;
     private final Predicate<String> isRunning;
     private final Map<String, ServiceApp> apps = new ConcurrentHashMap<>();
+
+    private @Nullable SharedFiles sharedFiles;
 
     /// @param isRunning whether a process of this module runs, perhaps from an older build
     JvmLauncher(
@@ -122,7 +125,7 @@ final class JvmLauncher {
         var command = cached("simulators", simulatorsOptions());
         command.add(app(SIMULATORS).mainClass());
         command.add("--data=" + home.data());
-        command.add("--local-bar=" + LocalBar.write(home, ports));
+        command.add("--local-bar=" + sharedFiles().localBar());
         command.addAll(List.of(arguments));
         return command;
     }
@@ -209,9 +212,7 @@ final class JvmLauncher {
         command.add(
                 "--spring.profiles.active="
                         + (settings.hasProductionLimits() ? "local" : "local,wide-limits"));
-        command.add(
-                "--spring.config.additional-location=file:"
-                        + ServiceDefaults.write(home, settings));
+        command.add("--spring.config.additional-location=file:" + sharedFiles().serviceDefaults());
         command.add("--server.address=127.0.0.1");
         command.add("--winemall.web.drain=" + DRAIN);
         // Kafka starts at the same time. A service that did not wait for it would create no topics.
@@ -227,8 +228,17 @@ final class JvmLauncher {
             command.add("--winemall.shop.url=" + ports.page(Port.GATEWAY));
         }
         command.add("--winemall.instances.file=" + registry.file());
-        command.add("--winemall.frontend.local-bar=" + LocalBar.write(home, ports));
+        command.add("--winemall.frontend.local-bar=" + sharedFiles().localBar());
         return command;
+    }
+
+    /// Writes the files on first use, so that commands which start nothing leave them alone.
+    private synchronized SharedFiles sharedFiles() {
+        if (sharedFiles == null) {
+            var serviceDefaults = ServiceDefaults.write(home, settings);
+            sharedFiles = new SharedFiles(serviceDefaults, LocalBar.write(home, ports));
+        }
+        return sharedFiles;
     }
 
     /// Addresses for calls between services, with all possible instances: callers try one after the
@@ -298,4 +308,7 @@ final class JvmLauncher {
             throw new UncheckedIOException(script + " cannot be run", e);
         }
     }
+
+    /// The files that are the same for all processes.
+    private record SharedFiles(Path serviceDefaults, Path localBar) {}
 }
