@@ -43,7 +43,7 @@ final class WaitingPage {
         var ahead = String.format(language.locale(), "%,d", waiting.ahead());
         var html =
                 template.start()
-                        + notice(language, availability)
+                        + template.notice(availability)
                         + template.label()
                         + ahead
                         + "</strong><progress max=\"100\" value=\""
@@ -69,19 +69,11 @@ final class WaitingPage {
         return page.send(exchange, HttpStatus.SERVICE_UNAVAILABLE, html);
     }
 
-    private static String notice(Language language, Availability availability) {
-        return switch (availability) {
-            case Availability.Open _ -> "";
-            case Availability.SoldOut _ ->
-                    "<p id=\"sold-out\">" + text(language, "soldOut") + "</p>";
-            case Availability.Waitlist _ ->
-                    "<p id=\"sold-out\">" + text(language, "waitlist") + "</p>";
-        };
-    }
-
     private Template template(Language language) {
         return new Template(
                 page.start(language, "title"),
+                "<p id=\"sold-out\">" + text(language, "soldOut") + "</p>",
+                "<p id=\"sold-out\">" + text(language, "waitlist") + "</p>",
                 "<label>" + text(language, "ahead") + " <strong>",
                 "</label><p>" + text(language, "text") + "</p></main>",
                 page.start(language, "fullTitle")
@@ -91,5 +83,15 @@ final class WaitingPage {
     }
 
     /// The HTML before and after a visitor's progress, and the whole page of a full room.
-    private record Template(String start, String label, String end, String full) {}
+    private record Template(
+            String start, String soldOut, String waitlist, String label, String end, String full) {
+
+        String notice(Availability availability) {
+            return switch (availability) {
+                case Availability.Open _ -> "";
+                case Availability.SoldOut _ -> soldOut;
+                case Availability.Waitlist _ -> waitlist;
+            };
+        }
+    }
 }
