@@ -717,6 +717,33 @@ class AllocationIT {
     }
 
     @Test
+    void a_long_list_without_a_filter_is_paged_in_the_projection(@Autowired JdbcClient jdbc) {
+        var ids = IntStream.range(0, 501).mapToObj(i -> users.add("No. " + i, true).id()).toList();
+        var buyers = ids.subList(0, 4).stream().map(it -> it.value().toString()).toList();
+        var array = "{" + String.join(",", buyers) + "}";
+        // They outspend the buyers of all other tests, in either payment mode.
+        jdbc.sql(
+                        """
+                        insert into customer_spending (customer_id, test, spent, last_order_at)
+                        select id, test, 1000000000000 + place, now()
+                        from unnest(?::uuid[]) with ordinality as buyer (id, place),
+                             (values (true), (false)) as payment_mode (test)
+                        """)
+                .param(array)
+                .update();
+        var page = "/api/customers/directory?sort=SPENT&size=2&page=";
+
+        try {
+            assertThat(admin.get(page + 0).values("name")).containsExactly("No. 3", "No. 2");
+            assertThat(admin.get(page + 1).values("name")).containsExactly("No. 1", "No. 0");
+        } finally {
+            jdbc.sql("delete from customer_spending where customer_id = any(?::uuid[])")
+                    .param(array)
+                    .update();
+        }
+    }
+
+    @Test
     void money_that_was_charged_back_was_not_spent(@Autowired InMemoryPaymentProvider provider) {
         plan(4, "");
         list(kim, 1, lee, 3);
