@@ -18,7 +18,6 @@ import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
-import com.winemall.tokens.Role;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -186,7 +185,7 @@ class OrderController {
             Caller caller,
             @RequestParam(required = false) @Nullable OrderStatus status,
             @Valid Paging paging) {
-        if (!caller.has(Role.CUSTOMER)) {
+        if (OrderViewAssembler.isApiKey(caller)) {
             throw new ProblemException(
                     CommonProblem.FORBIDDEN,
                     "An API key has no orders of its own. Add scope=all to list the shop's orders");

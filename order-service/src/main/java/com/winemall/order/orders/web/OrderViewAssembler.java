@@ -58,6 +58,11 @@ public class OrderViewAssembler {
                 : forStaff(reader, others);
     }
 
+    /// Every person's token has the role CUSTOMER, and no API key's does.
+    public static boolean isApiKey(Caller reader) {
+        return !reader.roles().contains(Role.CUSTOMER);
+    }
+
     private Map<ProductId, String> skusFor(Caller reader, List<Order> orders) {
         if (!isApiKey(reader)) {
             return Map.of();
@@ -76,9 +81,5 @@ public class OrderViewAssembler {
 
     private static boolean owns(Caller reader, Order order) {
         return order.customerId().equals(reader.id());
-    }
-
-    private static boolean isApiKey(Caller reader) {
-        return !reader.roles().contains(Role.CUSTOMER);
     }
 }
