@@ -717,7 +717,7 @@ class AllocationIT {
     }
 
     @Test
-    void a_long_list_without_a_filter_is_paged_in_the_projection(@Autowired JdbcClient jdbc) {
+    void a_long_list_without_a_filter_is_paged_in_the_projection() {
         var ids = IntStream.range(0, 501).mapToObj(i -> users.add("No. " + i, true).id()).toList();
         var buyers = ids.subList(0, 4).stream().map(it -> it.value().toString()).toList();
         var array = "{" + String.join(",", buyers) + "}";
