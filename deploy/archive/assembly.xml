@@ -29,6 +29,10 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>${project.basedir}/POSTGRESQL-LIBRARIES.txt</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${project.basedir}/../../tools/local-mall/target/class-path.txt</source>
       <outputDirectory>libexec</outputDirectory>
       <fileMode>0644</fileMode>
