@@ -43,6 +43,10 @@ public class LoadMonitor implements SmartLifecycle {
     private static final double SATURATED_CPU_LOAD = 0.9;
     private static final Duration SATURATED_REFRESH_LATENCY = Duration.ofSeconds(1);
 
+    /// The event loops wait this long for a processor if the gateway may use only some of the
+    /// machine's, which the CPU load does not show.
+    private static final double SATURATED_LAG_MILLIS = 5;
+
     /// Shorter samples of the CPU load would be too coarse, because the kernel counts in ticks.
     private static final Duration CPU_SAMPLE_MIN = Duration.ofMillis(250);
 
@@ -89,6 +93,7 @@ public class LoadMonitor implements SmartLifecycle {
     /// Whether this machine, the gateway or user-service has no capacity for further visitors.
     boolean isSaturated() {
         return !admits(Priority.WATCHING)
+                || meanLagMillis() > SATURATED_LAG_MILLIS
                 || refreshLatency.get().compareTo(SATURATED_REFRESH_LATENCY) > 0
                 || cpuLoad() >= SATURATED_CPU_LOAD;
     }
@@ -110,8 +115,12 @@ public class LoadMonitor implements SmartLifecycle {
     }
 
     /// Whether the event loops have been a second late on average. A single GC pause is not enough.
-    synchronized boolean isFarBehind() {
-        return meanLagMillis > Priority.BROWSING.lagMax.toMillis();
+    boolean isFarBehind() {
+        return meanLagMillis() > Priority.BROWSING.lagMax.toMillis();
+    }
+
+    private synchronized double meanLagMillis() {
+        return meanLagMillis;
     }
 
     /// Records a successful refresh. Failures do not count, so an outage throttles no visitor.
@@ -159,7 +168,7 @@ public class LoadMonitor implements SmartLifecycle {
                 Mono.delay(PROBE_INTERVAL)
                         .then(Mono.defer(() -> probe(loops.next())))
                         .repeat()
-                        .subscribe(this::record);
+                        .subscribe(this::recordLag);
     }
 
     private static Mono<Long> probe(Executor loop) {
@@ -167,7 +176,7 @@ public class LoadMonitor implements SmartLifecycle {
         return Mono.fromFuture(CompletableFuture.supplyAsync(() -> System.nanoTime() - sent, loop));
     }
 
-    private synchronized void record(long nanos) {
+    synchronized void recordLag(long nanos) {
         probes = (probes + 1) % PROBES;
         lagsNanos[probes] = nanos;
         meanLagMillis += SMOOTHING * (nanos / 1e6 - meanLagMillis);

@@ -39,6 +39,16 @@ class AdmissionJobTest {
     }
 
     @Test
+    void event_loops_that_wait_for_a_processor_saturate_the_shop_before_any_load_is_shed() {
+        var monitor = new LoadMonitor(quotas, null, meters);
+
+        IntStream.range(0, 5).forEach(_ -> monitor.recordLag(Duration.ofMillis(20).toNanos()));
+
+        assertThat(monitor.isSaturated()).isTrue();
+        assertThat(monitor.admits(Priority.WATCHING)).isTrue();
+    }
+
+    @Test
     void the_room_stays_in_use_for_five_seconds_after_its_last_visitor_was_admitted() {
         IntStream.range(0, AdmissionQueue.BURST).forEach(_ -> queue.tryAdmit());
         var visitor = queue.join(new Ticket(1, 0, 1), client(1), false);
