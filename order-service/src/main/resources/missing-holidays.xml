@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Public holidays that Jollyday 2.19.0 lacks, in its own format. Unless a comment names another source, they are the differences from the
+<!-- Public holidays that Jollyday 2.26.2 lacks, in its own format. Unless a comment names another source, they are the differences from the
      npm package date-holidays 3.39.2 for 2026 to 2029, in the countries of country-rules.txt with a statutory
      withdrawal period. Jollyday's wrong days stay, because an extra holiday is in the customer's favour. -->
 <Configuration hierarchy="missing" description="Missing holidays" xmlns="https://focus_shift.de/jollyday/schema/holiday">
@@ -9,16 +9,6 @@
     <Holidays>
       <Fixed month="MAY" day="4" validFrom="2027" validTo="2027"/>
       <Fixed month="MAY" day="4" validFrom="2032" validTo="2032"/>
-    </Holidays>
-  </SubConfigurations>
-  <!-- Jollyday 2.19.0 gives Cyprus the Western Easter instead of the Orthodox one. -->
-  <SubConfigurations hierarchy="cy" description="Cyprus">
-    <Holidays>
-      <ChristianHoliday type="CLEAN_MONDAY" chronology="JULIAN"/>
-      <ChristianHoliday type="GOOD_FRIDAY" chronology="JULIAN"/>
-      <ChristianHoliday type="EASTER_MONDAY" chronology="JULIAN"/>
-      <ChristianHoliday type="EASTER_TUESDAY" chronology="JULIAN"/>
-      <ChristianHoliday type="WHIT_MONDAY" chronology="JULIAN"/>
     </Holidays>
   </SubConfigurations>
   <!-- Days that move the deadline: Consumer Contracts Act, section 19(6). -->
@@ -52,21 +42,6 @@
       <Fixed month="DECEMBER" day="20"/>
     </Holidays>
   </SubConfigurations>
-  <SubConfigurations hierarchy="is" description="Iceland">
-    <Holidays>
-      <ChristianHoliday type="MAUNDY_THURSDAY"/>
-      <ChristianHoliday type="GOOD_FRIDAY"/>
-      <ChristianHoliday type="ASCENSION_DAY"/>
-      <ChristianHoliday type="WHIT_MONDAY"/>
-    </Holidays>
-  </SubConfigurations>
-  <!-- Election days, and temporary holidays once the government has declared them. -->
-  <SubConfigurations hierarchy="kr" description="Korea">
-    <Holidays>
-      <Fixed month="JUNE" day="3" validFrom="2026" validTo="2026"/>
-      <Fixed month="APRIL" day="12" validFrom="2028" validTo="2028"/>
-    </Holidays>
-  </SubConfigurations>
   <!-- Good Friday, and the bridge days after Ascension and Corpus Christi. -->
   <SubConfigurations hierarchy="li" description="Liechtenstein">
     <Holidays>
@@ -84,18 +59,6 @@
   <SubConfigurations hierarchy="lt" description="Lithuania">
     <Holidays>
       <Fixed month="DECEMBER" day="24"/>
-    </Holidays>
-  </SubConfigurations>
-  <SubConfigurations hierarchy="lv" description="Latvia">
-    <Holidays>
-      <Fixed month="MAY" day="4">
-        <MovingCondition substitute="SATURDAY" with="NEXT" weekday="MONDAY"/>
-        <MovingCondition substitute="SUNDAY" with="NEXT" weekday="MONDAY"/>
-      </Fixed>
-      <Fixed month="NOVEMBER" day="18">
-        <MovingCondition substitute="SATURDAY" with="NEXT" weekday="MONDAY"/>
-        <MovingCondition substitute="SUNDAY" with="NEXT" weekday="MONDAY"/>
-      </Fixed>
     </Holidays>
   </SubConfigurations>
   <!-- Days that a decree equates with holidays, three years at a time: Algemene termijnenwet, article 3(3). -->

@@ -44,7 +44,7 @@ final class StripeApiClient {
                     .build();
 
     static {
-        // With telemetry, stripe-java 34.1.0 writes a file with an id into the home directory.
+        // With telemetry, stripe-java 35.0.0 writes a file with an id into the home directory.
         Stripe.enableTelemetry = false;
     }
 
