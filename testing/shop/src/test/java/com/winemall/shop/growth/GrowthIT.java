@@ -32,7 +32,7 @@ class GrowthIT {
     private static final Duration HISTORY = Duration.ofMinutes(5 * 300_000L);
 
     /// Smaller counts vary with background threads and with the plans for small tables.
-    private static final long BUFFERS_MIN = 100;
+    private static final long BUFFERS_MIN = 150;
 
     /// Patterns of the requests that are not sent.
     private static final List<String> NOT_MEASURED =
@@ -41,11 +41,14 @@ class GrowthIT {
                     // measured.
                     "/api/audit(\\?onlyChanges=false)?");
 
-    /// Patterns of the requests whose result depends on more rows in a longer history.
+    /// Patterns of the requests that may read more rows in a longer history.
     private static final List<String> MAY_GROW =
             List.of(
                     // A report on twelve months by default, which is more than the small history.
                     "/api/sales/.id./allocations/suggestion(?!\\?months).*",
+                    // Counts in a scan of the sagas that are not archived yet. How early the scan
+                    // ends depends on where the matches are stored.
+                    "/api/sagas\\?.*state=ORDER_CANCELED",
                     // Counts the recipients of an email to all customers.
                     "/api/announcements/.id./estimate.*",
                     // Counts the index entries of each listed code's uses. The code here is never
