@@ -115,7 +115,10 @@ abstract class Demo {
             out.printf(format, check.description, check.expected, check.actual, verdict);
         }
         out.println();
-        return checks.stream().allMatch(Check::holds);
+        // The table is longer than a screen.
+        var failed = checks.stream().filter(check -> !check.holds()).toList();
+        failed.forEach(check -> out.println("  failed: " + check.description));
+        return failed.isEmpty();
     }
 
     private int longest(Function<Check, String> text) {

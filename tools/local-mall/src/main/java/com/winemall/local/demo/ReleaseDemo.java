@@ -144,8 +144,11 @@ public final class ReleaseDemo extends LocalDemo {
         check("waitlist orders paid (PREPARING)", FREED, count(buyers, "PREPARING"));
     }
 
-    private void checkTotals(String wine, String sale) {
-        var totals = get("/api/sales/" + sale + "/statistics");
+    /// Payments reach the statistics with the next periodic reconciliation.
+    private void checkTotals(String wine, String sale) throws InterruptedException {
+        var statistics = "/api/sales/" + sale + "/statistics";
+        await("the payments are counted", () -> get(statistics).get("paid").asLong() >= UNITS);
+        var totals = get(statistics);
         check("counted: admitted", UNITS + FREED, totals.get("admitted").asLong());
         check("counted: paid", UNITS, totals.get("paid").asLong());
         check("counted: timed out", FREED, totals.get("timedOut").asLong());
