@@ -420,7 +420,7 @@ class KafkaFaultsIT {
                 .toList();
     }
 
-    /// Waits until no message and no email is on its way.
+    /// Waits until no message and no email is on its way, and the reports' figures are up to date.
     private void awaitQuiet() {
         kafka.awaitRead(_ -> true);
         eventually()
@@ -430,6 +430,7 @@ class KafkaFaultsIT {
                                         "select id from email where status = 'SENDING' or status = 'PENDING' and due_at < now()")
                                 .isEmpty());
         kafka.awaitRead(_ -> true);
+        mall.get("/api/reports/sales?from=2026-01-01&until=2026-01-01", MALL.admin()).expect(200);
     }
 
     /// Returns each row of each table in all databases that contains one of the words.
