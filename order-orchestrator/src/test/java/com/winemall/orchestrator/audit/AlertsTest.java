@@ -30,12 +30,17 @@ class AlertsTest {
     private static final Pattern METRIC = Pattern.compile("winemall_\\w+");
     private static final Instant NOW = Instant.parse("2026-03-05T05:05:37Z");
 
+    private final PrometheusMeterRegistry registry =
+            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+
+    /// A field, because gauges refer to their source only weakly.
+    private final AuditMetrics metrics = new AuditMetrics(registry, new TestClock(NOW));
+
     @Test
     void every_invariant_has_its_own_time_series() throws IOException {
-        var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         var checks = OrderRule.ALL.stream().map(rule -> Check.of(rule.id(), List.of())).toList();
 
-        new AuditMetrics(registry, new TestClock(NOW)).publish(new Findings(NOW, checks, null));
+        metrics.publish(new Findings(NOW, checks, null));
 
         assertThat(expression("AuditInvariantBroken"))
                 .isEqualTo(
@@ -48,9 +53,7 @@ class AlertsTest {
 
     @Test
     void every_alert_has_its_metric_and_its_section_of_the_runbook() throws IOException {
-        var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        new AuditMetrics(registry, new TestClock(NOW))
-                .publish(
+        metrics.publish(
                         new Findings(
                                 NOW,
                                 List.of(Check.of(AuditRule.HELD_MATCHES_HOLDS, List.of())),
