@@ -54,10 +54,8 @@ class AlertsTest {
     @Test
     void every_alert_has_its_metric_and_its_section_of_the_runbook() throws IOException {
         metrics.publish(
-                        new Findings(
-                                NOW,
-                                List.of(Check.of(AuditRule.HELD_MATCHES_HOLDS, List.of())),
-                                null));
+                new Findings(
+                        NOW, List.of(Check.of(AuditRule.HELD_MATCHES_HOLDS, List.of())), null));
         var headings =
                 Files.readString(RUNBOOK)
                         .lines()
