@@ -147,10 +147,13 @@ public final class ReleaseDemo extends LocalDemo {
     /// Payments reach the statistics with the next periodic reconciliation.
     private void checkTotals(String wine, String sale) throws InterruptedException {
         var statistics = "/api/sales/" + sale + "/statistics";
-        await("the payments are counted", () -> get(statistics).get("paid").asLong() >= UNITS);
+        await(
+                "the payments are counted",
+                "counted: paid",
+                UNITS,
+                () -> get(statistics).get("paid").asLong());
         var totals = get(statistics);
         check("counted: admitted", UNITS + FREED, totals.get("admitted").asLong());
-        check("counted: paid", UNITS, totals.get("paid").asLong());
         check("counted: timed out", FREED, totals.get("timedOut").asLong());
 
         var audit = get("/api/sales/" + sale + "/audit");
