@@ -2,7 +2,7 @@
 asyncapi: "3.0.0"
 info:
   title: WineMall
-  version: "2.1.0-SNAPSHOT"
+  version: "2.1.0"
   description: |
     All Kafka messages of WineMall.
 
