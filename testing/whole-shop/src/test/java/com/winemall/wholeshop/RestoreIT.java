@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.OfferClient;
-import com.winemall.local.command.ComponentStopper;
+import com.winemall.local.components.ComponentStopper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

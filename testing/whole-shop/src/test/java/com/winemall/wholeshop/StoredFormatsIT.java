@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.command.ComponentStarter;
-import com.winemall.local.command.ComponentStopper;
+import com.winemall.local.components.ComponentStopper;
 import com.winemall.local.components.Components;
 import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Settings;

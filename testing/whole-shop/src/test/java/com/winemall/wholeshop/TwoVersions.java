@@ -5,8 +5,8 @@ import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.winemall.local.command.ComponentStarter;
-import com.winemall.local.command.ComponentStopper;
 import com.winemall.local.components.Component;
+import com.winemall.local.components.ComponentStopper;
 import com.winemall.local.components.Components;
 import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Settings;

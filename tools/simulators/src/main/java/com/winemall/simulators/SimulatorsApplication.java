@@ -1,6 +1,7 @@
 package com.winemall.simulators;
 
 import com.winemall.simulators.beacon.BeaconSimulator;
+import com.winemall.simulators.format1.Format1Files;
 import com.winemall.simulators.payments.PaymentsSimulator;
 import com.winemall.simulators.ses.SesSimulator;
 import com.winemall.simulators.supplier.SupplierSimulator;

@@ -5,6 +5,7 @@ import com.winemall.local.components.Component;
 import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Probe;
 import com.winemall.local.components.ProcessCost;
+import com.winemall.local.components.StartLog;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.components.Component;
+import com.winemall.local.components.ComponentStopper;
 import com.winemall.local.components.Components;
 import com.winemall.local.components.ProcessCost;
 import java.io.IOException;

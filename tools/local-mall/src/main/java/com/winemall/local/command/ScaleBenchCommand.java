@@ -1,6 +1,7 @@
 package com.winemall.local.command;
 
 import com.winemall.embedded.TcpProxy;
+import com.winemall.local.components.ComponentStopper;
 import com.winemall.local.components.Components;
 import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Settings;

@@ -5,10 +5,12 @@ import static java.util.stream.Collectors.toMap;
 
 import com.winemall.local.client.UnexpectedResponseException;
 import com.winemall.local.components.Component;
+import com.winemall.local.components.ComponentStopper;
 import com.winemall.local.components.Components;
 import com.winemall.local.components.Probe;
 import com.winemall.local.components.Settings;
 import com.winemall.local.country.Country;
+import com.winemall.local.format1.Format1Upgrade;
 import com.winemall.local.ports.Port;
 import com.winemall.local.ports.Ports;
 import com.winemall.local.wines.SampleOrders;
@@ -125,7 +127,10 @@ public final class UpCommand implements Runnable {
             var upgrade = new Format1Upgrade(context.home(), components, out);
             if (upgrade.isNeeded()) {
                 starter.start(components.beforeServices());
-                upgrade.run();
+                var failures = upgrade.run();
+                if (!failures.isEmpty()) {
+                    throw new CommandFailedException(String.join("\n", failures));
+                }
             }
             var infrastructure = starter.begin(components.infrastructure());
             infrastructure.await(components.beforeServices());

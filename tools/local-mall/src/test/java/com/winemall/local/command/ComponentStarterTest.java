@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.local.components.Component;
 import com.winemall.local.components.MallHome;
+import com.winemall.local.components.StartLog;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

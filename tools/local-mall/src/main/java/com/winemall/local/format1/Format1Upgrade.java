@@ -1,30 +1,36 @@
-package com.winemall.local.command;
+package com.winemall.local.format1;
 
+import com.winemall.local.components.ComponentStopper;
 import com.winemall.local.components.Components;
 import com.winemall.local.components.MallHome;
+import com.winemall.local.components.StartLog;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// Converts the data of a mall of version 1.2.0, but only if all its databases are ready. An
 /// interrupted upgrade continues at the next start.
-record Format1Upgrade(MallHome home, Components components, PrintWriter out) {
+public record Format1Upgrade(MallHome home, Components components, PrintWriter out) {
 
     /// The exit code of a service whose database can be converted.
     private static final int READY = 3;
 
     /// Only 1.x has this file, and the upgrade renames it last.
-    boolean isNeeded() {
+    public boolean isNeeded() {
         return Files.exists(home.data().resolve("factory.db"));
     }
 
     /// PostgreSQL must be running.
     ///
-    /// @throws CommandFailedException with the reason of each service that has failed
-    void run() {
+    /// @return the reason of each component that has failed
+    public List<String> run() {
         report("checking the data of an earlier version");
-        migrateAll(false);
+        var failures = migrateAll(false);
+        return failures.isEmpty() ? convert() : failures;
+    }
+
+    private List<String> convert() {
         report("converting the data");
         ComponentStopper.stop(
                 components.infrastructure().stream()
@@ -32,21 +38,20 @@ record Format1Upgrade(MallHome home, Components components, PrintWriter out) {
                         .toList());
         MallHome.deleteRecursively(home.data().resolve("kafka"));
         MallHome.deleteRecursively(home.data().resolve("redis"));
-        migrateAll(true);
-        if (components.runSimulators("--convert-format-1=" + home.data()) != 0) {
-            throw new CommandFailedException(
-                    "The simulators' files were not converted; see " + home.log("simulators"));
+        var failures = migrateAll(true);
+        if (!failures.isEmpty()) {
+            return failures;
         }
+        return components.runSimulators("--convert-format-1=" + home.data()) == 0
+                ? List.of()
+                : List.of(
+                        "The simulators' files were not converted; see " + home.log("simulators"));
     }
 
-    private void migrateAll(boolean isConfirmed) {
-        var failures =
-                Components.scalable().stream()
-                        .flatMap(service -> migrate(service, isConfirmed).stream())
-                        .collect(Collectors.joining("\n"));
-        if (!failures.isEmpty()) {
-            throw new CommandFailedException(failures);
-        }
+    private List<String> migrateAll(boolean isConfirmed) {
+        return Components.scalable().stream()
+                .flatMap(service -> migrate(service, isConfirmed).stream())
+                .toList();
     }
 
     /// Returns the failure, if any.

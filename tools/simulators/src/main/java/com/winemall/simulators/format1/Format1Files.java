@@ -1,4 +1,4 @@
-package com.winemall.simulators;
+package com.winemall.simulators.format1;
 
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
@@ -11,7 +11,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 /// Converts the files that the simulators of version 1.2.0 have written. It can be repeated.
-final class Format1Files {
+public final class Format1Files {
 
     private static final String RENAME_IN_PAYMENTS =
             """
@@ -24,7 +24,7 @@ final class Format1Files {
     private Format1Files() {}
 
     /// The supplier's file is renamed last, so its old name marks an unfinished conversion.
-    static void convert(Path data) throws IOException, SQLException {
+    public static void convert(Path data) throws IOException, SQLException {
         var factory = data.resolve("factory.db");
         if (Files.notExists(factory)) {
             return;

@@ -1,7 +1,5 @@
-package com.winemall.local.command;
+package com.winemall.local.components;
 
-import com.winemall.local.components.Component;
-import com.winemall.local.components.Components;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -27,7 +25,7 @@ public final class ComponentStopper {
         stop(services);
     }
 
-    static void stop(List<Component> components) {
+    public static void stop(List<Component> components) {
         try (var threads =
                 Executors.newFixedThreadPool(CONCURRENCY, Thread.ofPlatform().daemon().factory())) {
             var stops =

@@ -1,4 +1,4 @@
-package com.winemall.local.command;
+package com.winemall.local.components;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -11,18 +11,18 @@ import java.util.regex.Pattern;
 /// A component's log since it was started.
 ///
 /// @param offset the bytes that earlier runs have written to the file
-record StartLog(Path file, long offset) {
+public record StartLog(Path file, long offset) {
 
     /// Spring Boot writes this report if it knows why a start has failed.
     private static final Pattern REPORT =
             Pattern.compile("\nDescription:\\s+(.+)\\s+Action:\\s+(.+)");
 
-    static StartLog fromNowOn(Path file) {
+    public static StartLog fromNowOn(Path file) {
         return new StartLog(file, file.toFile().length());
     }
 
     /// Returns the cause of the failure and its remedy, each in a new line, or an empty text.
-    String explanation() {
+    public String explanation() {
         if (file.toFile().length() <= offset) {
             return "";
         }
