@@ -3113,6 +3113,11 @@ components:
           version:
             type: integer
             format: int64
+          customerId:
+            title: CustomerId
+            allOf:
+              - $ref: "#/components/schemas/CustomerId"
+            description: Absent in the messages of 2.0.
           amount:
             type: integer
             format: int64
@@ -3135,6 +3140,15 @@ components:
             description: The orderId.
       examples:
         - name: full
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 9
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            amount: 939000
+            reason: expired_or_canceled_card
+            wasConfirmed: true
+            failedAt: "2026-01-02T03:04:05.006007Z"
+        - name: bare
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             version: 9

@@ -401,6 +401,23 @@ class NotificationServiceIT {
     }
 
     @Test
+    void a_customer_hears_of_each_failed_refund_that_was_confirmed_before() {
+        USERS.send(registered("Jane", "en"));
+
+        ORDERS.send(new OrderEvent.RefundFailed(order, 6, customer, 11_000, "closed", false, DUE));
+        ORDERS.send(new OrderEvent.RefundFailed(order, 8, customer, 22_000, "closed", true, DUE));
+        ORDERS.send(new OrderEvent.RefundFailed(order, 10, customer, 33_000, "closed", true, DUE));
+
+        sending.await().until(() -> SES.emailsTo(address).size() >= 2);
+        assertThat(SES.emailsTo(address))
+                .map(email -> email.text())
+                .allMatch(text -> text.contains("was returned to us") && !text.contains("closed"))
+                .satisfiesExactlyInAnyOrder(
+                        text -> assertThat(text).contains("22,000"),
+                        text -> assertThat(text).contains("33,000"));
+    }
+
+    @Test
     void an_order_that_is_made_ready_again_gets_its_new_code_and_one_reminder(
             @Autowired JdbcClient database) {
         USERS.send(registered("Jane", "en"));

@@ -305,6 +305,9 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
             @Nullable RepricingReasons repricing)
             implements OrderEmail {}
 
+    /// A refund that an [OrderRefunded] has confirmed did not reach the customer.
+    record RefundReturned(OrderId orderId, Amount amount) implements OrderEmail {}
+
     /// Brings an invoice or a credit note.
     ///
     /// @param corrects the number of the invoice that this document corrects or replaces

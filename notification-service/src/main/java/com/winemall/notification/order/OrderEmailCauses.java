@@ -27,6 +27,7 @@ final class OrderEmailCauses {
                         || event instanceof OrderEvent.OfflinePaymentRecorded
                         || (event instanceof OrderEvent.OrderPaid paid && paid.repeated() != null)
                         || event instanceof OrderEvent.OrderRefunded
+                        || event instanceof OrderEvent.RefundFailed
                 ? event.orderId() + "/" + event.version()
                 : event.orderId().toString();
     }

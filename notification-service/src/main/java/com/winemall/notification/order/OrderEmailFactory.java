@@ -62,6 +62,7 @@ final class OrderEmailFactory {
                                     amountIfAny(it.delivery()),
                                     lines(Objects.requireNonNullElse(it.bought(), List.of())),
                                     RepricingReasons.of(it.repricing())));
+            case OrderEvent.RefundFailed it -> refundReturned(it);
             case OrderEvent.OrderShipped it ->
                     new ToCustomer(
                             it.customerId(),
@@ -136,12 +137,22 @@ final class OrderEmailFactory {
                     OrderEvent.OrderAddedToBox _,
                     OrderEvent.OrderClaimed _,
                     OrderEvent.OrderEmailCorrected _,
-                    OrderEvent.RefundFailed _,
                     OrderEvent.PaymentDisputed _,
                     OrderEvent.OrderUpdated _,
                     OrderEvent.PaymentChargedBack _ ->
                     null;
         };
+    }
+
+    /// Only a customer who was told of the refund needs the correction.
+    private static @Nullable ToCustomer refundReturned(OrderEvent.RefundFailed failed) {
+        var customer = failed.customerId();
+        return customer == null || !failed.wasConfirmed()
+                ? null
+                : new ToCustomer(
+                        customer,
+                        new OrderEmail.RefundReturned(
+                                failed.orderId(), new Amount(failed.amount())));
     }
 
     /// @return null if the merchant has nothing to do about this event

@@ -123,8 +123,8 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
             return customerEmails.reminder(request);
         }
         var forMerchant = OrderEmailFactory.forMerchant(event);
-        return forMerchant == null
-                ? customerEmails.of(event, OrderEmailCauses.causeOf(event))
-                : staffEmails.toMerchant(event, forMerchant);
+        return Stream.concat(
+                customerEmails.of(event, OrderEmailCauses.causeOf(event)),
+                forMerchant == null ? Stream.empty() : staffEmails.toMerchant(event, forMerchant));
     }
 }

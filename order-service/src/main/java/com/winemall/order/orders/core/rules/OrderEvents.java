@@ -310,6 +310,7 @@ final class OrderEvents {
         return new OrderEvent.RefundFailed(
                 order.id(),
                 order.version(),
+                order.customerId(),
                 refund.amount(),
                 Objects.requireNonNull(refund.error()),
                 wasConfirmed,
