@@ -34513,7 +34513,7 @@ components:
           type: string
           description: "`QUANTITY` if it is not a whole number, `TIME` if it is not\
             \ a date with a time, `AMBIGUOUS_DATE` if its date can mean several days,\
-            \ or `RECEIPT` if it is too long."
+            \ or `RECEIPT` if it is too long or rounded."
           enum:
           - QUANTITY
           - TIME

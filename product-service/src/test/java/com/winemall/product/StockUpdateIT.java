@@ -483,6 +483,25 @@ class StockUpdateIT {
     }
 
     @Test
+    void a_file_that_a_spreadsheet_has_saved_again_counts_once() {
+        var titles = "SKU,Qty,Receipt,Time\n";
+        var exported =
+                titles + "@,1,00017,2025-03-01 10:00:15\n@,2,00017,2025-03-01 10:00:40\n@,1,18,";
+        upload("kind=SALES", exported);
+
+        var saved =
+                upload(
+                        "kind=SALES",
+                        titles
+                                + "@,1,17,2025-03-01 10:00\n@,2,17,2025-03-01 10:00\n@,1,18.0,\n@,1,180,");
+
+        assertThat(outcomes(saved)).isEqualTo("ALREADY_RECORDED ".repeat(3) + "RECORDED");
+        assertThat(outcomes(upload("kind=SALES", exported)).split(" "))
+                .containsOnly("ALREADY_RECORDED");
+        assertOnHand(5);
+    }
+
+    @Test
     void the_shelves_of_a_count_are_added_up_unless_one_cannot_be_read() {
         var query = "kind=COUNT&at=" + TestClock.now();
 

@@ -51,7 +51,7 @@ record SalesDay(LocalDate day, String register) {
             correction.add(report, before, countedAt);
         }
         for (var removed : totals.values()) {
-            var none = new StockReport(removed.reference(), 0, removed.at());
+            var none = new StockReport(removed.reference(), null, 0, removed.at());
             correction.add(none, Optional.of(removed), countedAt);
         }
         return correction;
@@ -77,6 +77,7 @@ record SalesDay(LocalDate day, String register) {
             var difference =
                     new StockReport(
                             report.reference() + "#" + (before.map(Total::revisions).orElse(0) + 1),
+                            null,
                             report.quantity() - before.map(Total::quantity).orElse(0),
                             report.at());
             var outcome =

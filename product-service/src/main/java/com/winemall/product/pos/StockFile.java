@@ -71,7 +71,9 @@ final class StockFile {
     private StockFile() {}
 
     static List<UpdateLine> count(MappedFile file, Instant at) {
-        return rowsOf(file).stream().map(row -> line(row, 1, at.toString(), at, null)).toList();
+        return rowsOf(file).stream()
+                .map(row -> line(row, 1, at.toString(), null, at, null))
+                .toList();
     }
 
     /// A row's time is part of its reference, because many POS systems number their receipts anew
@@ -108,7 +110,7 @@ final class StockFile {
                                     TimeReader.find(it)
                                             .flatMap(_ -> dates.instant(it, now.getZone())));
             UnreadableCell unreadable = null;
-            if (receipt.length() > REFERENCE_MAX) {
+            if (receipt.length() > REFERENCE_MAX || ReceiptKey.isRounded(receipt)) {
                 unreadable = UnreadableCell.of(Cause.RECEIPT, receipt);
             } else if (time.isEmpty() && !written.isEmpty()) {
                 unreadable =
@@ -118,7 +120,8 @@ final class StockFile {
             }
             var ofRow =
                     (receipt.isEmpty() ? reference : receipt) + time.map(it -> " " + it).orElse("");
-            lines.add(line(row, sign, ofRow, time.orElse(at), unreadable));
+            var key = receipt.isEmpty() ? null : ReceiptKey.of(receipt, time.orElse(null));
+            lines.add(line(row, sign, ofRow, key, time.orElse(at), unreadable));
         }
         return lines;
     }
@@ -146,6 +149,7 @@ final class StockFile {
             MappedFile.Row row,
             int sign,
             String reference,
+            @Nullable String receiptKey,
             Instant at,
             @Nullable UnreadableCell other) {
         var wine = new WineNumber(null, row.get("sku"), row.get("barcode"));
@@ -153,6 +157,12 @@ final class StockFile {
         var unreadable =
                 quantity.isEmpty() ? UnreadableCell.of(Cause.QUANTITY, row.get("quantity")) : other;
         return new UpdateLine(
-                row.number(), wine, sign * quantity.orElse(0), reference, at, unreadable);
+                row.number(),
+                wine,
+                sign * quantity.orElse(0),
+                reference,
+                receiptKey,
+                at,
+                unreadable);
     }
 }

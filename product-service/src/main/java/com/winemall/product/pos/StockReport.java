@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One count or difference of a wine. It is the sum of the lines that have the same reference, such
 /// as two scans on one receipt, or the counts of two shelves.
-record StockReport(String reference, int quantity, Instant at) {
+record StockReport(String reference, @Nullable String receiptKey, int quantity, Instant at) {
 
     static final int QUANTITY_MAX = 1_000_000;
 
@@ -31,6 +31,7 @@ record StockReport(String reference, int quantity, Instant at) {
                 : Optional.of(
                         new StockReport(
                                 first.reference(),
+                                first.receiptKey(),
                                 (int) sum,
                                 first.at().isAfter(now) ? now : first.at()));
     }

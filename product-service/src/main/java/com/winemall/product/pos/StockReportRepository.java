@@ -96,24 +96,32 @@ class StockReportRepository {
             List<SalesDay.Total> totals,
             @Nullable Instant countedAt) {}
 
+    /// A line without a report of its reference is compared with those of its [ReceiptKey].
     private Map<ProductId, Map<String, Integer>> quantities(
             Map<ProductId, List<UpdateLine>> lines, UpdateKind kind) {
         var wanted = flattened(lines);
         Map<ProductId, Map<String, Integer>> quantities = new HashMap<>();
         jdbc.sql(
                         """
-                        select product_id, reference, quantity
-                        from unnest(:wines::uuid[], :references::text[]) as wanted (product_id, reference)
-                        join stock_report using (product_id, reference)
-                        where kind = :kind
+                        select wanted.product_id, wanted.reference,
+                               coalesce(same.quantity,
+                                        (select sum(quantity)::integer from stock_report
+                                         where product_id = wanted.product_id and receipt_key = wanted.receipt_key)) as quantity
+                        from unnest(:wines::uuid[], :references::text[], :keys::text[]) as wanted (product_id, reference, receipt_key)
+                        left join stock_report same
+                            on (same.product_id, same.kind, same.reference) = (wanted.product_id, :kind, wanted.reference)
                         """)
                 .param("wines", texts(wanted, Map.Entry::getKey))
                 .param("references", texts(wanted, it -> it.getValue().reference()))
+                .param("keys", texts(wanted, it -> it.getValue().receiptKey()))
                 .param("kind", kind.stored())
                 .query(row -> {
-                    quantities
-                            .computeIfAbsent(wineOf(row), _ -> new HashMap<>())
-                            .put(row.getString("reference"), row.getInt("quantity"));
+                    var quantity = row.getObject("quantity", Integer.class);
+                    if (quantity != null) {
+                        quantities
+                                .computeIfAbsent(wineOf(row), _ -> new HashMap<>())
+                                .put(row.getString("reference"), quantity);
+                    }
                 });
         return quantities;
     }
@@ -171,16 +179,17 @@ class StockReportRepository {
         var reports = flattened(byWine);
         jdbc.sql(
                         """
-                        insert into stock_report (product_id, kind, reference, quantity, at)
-                        select wine, :kind, reference, quantity, at
-                        from unnest(:wines::uuid[], :references::text[], :quantities::integer[], :times::timestamptz[])
-                             as added (wine, reference, quantity, at)
+                        insert into stock_report (product_id, kind, reference, receipt_key, quantity, at)
+                        select wine, :kind, reference, receipt_key, quantity, at
+                        from unnest(:wines::uuid[], :references::text[], :keys::text[], :quantities::integer[], :times::timestamptz[])
+                             as added (wine, reference, receipt_key, quantity, at)
                         on conflict (product_id) where kind = 'COUNT'
                         do update set reference = excluded.reference, quantity = excluded.quantity, at = excluded.at
                         """)
                 .param("kind", kind.stored())
                 .param("wines", texts(reports, Map.Entry::getKey))
                 .param("references", texts(reports, it -> it.getValue().reference()))
+                .param("keys", texts(reports, it -> it.getValue().receiptKey()))
                 .param("quantities", ints(reports, it -> it.getValue().quantity()))
                 .param("times", texts(reports, it -> it.getValue().at()))
                 .update();

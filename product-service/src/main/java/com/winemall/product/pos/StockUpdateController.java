@@ -91,7 +91,13 @@ class StockUpdateController {
         for (var line : body.lines()) {
             lines.add(
                     new UpdateLine(
-                            lines.size() + 1, line.wine(), line.quantity(), reference, at, null));
+                            lines.size() + 1,
+                            line.wine(),
+                            line.quantity(),
+                            reference,
+                            null,
+                            at,
+                            null));
         }
         return updating.handle(new UpdateStock(body.kind(), lines, caller.name(), preview, null));
     }

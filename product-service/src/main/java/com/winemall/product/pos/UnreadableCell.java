@@ -3,7 +3,7 @@ package com.winemall.product.pos;
 /// A cell of a stock file that cannot be read.
 ///
 /// @param cause `QUANTITY` if it is not a whole number, `TIME` if it is not a date with a time,
-///   `AMBIGUOUS_DATE` if its date can mean several days, or `RECEIPT` if it is too long
+///   `AMBIGUOUS_DATE` if its date can mean several days, or `RECEIPT` if it is too long or rounded
 /// @param text the first 60 characters of the cell
 record UnreadableCell(Cause cause, String text) {
 

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param line its position, from 1
 /// @param reference the reference that identifies a difference or a count among those of its wine
+/// @param receiptKey the [ReceiptKey] of a file's row that has a receipt number
 /// @param at when the units were sold or counted
 /// @param unreadable the cell that makes the line invalid, if any
 record UpdateLine(
@@ -14,5 +15,6 @@ record UpdateLine(
         WineNumber wine,
         int quantity,
         String reference,
+        @Nullable String receiptKey,
         Instant at,
         @Nullable UnreadableCell unreadable) {}

@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StockFileTest {
 
@@ -33,7 +34,21 @@ class StockFileTest {
 
         assertThat(sales("SKU;Receipt;" + titles + "\nA;7;" + cells))
                 .containsExactly(
-                        new UpdateLine(2, new WineNumber(null, "A", ""), -3, "7 " + at, at, null));
+                        new UpdateLine(
+                                2,
+                                new WineNumber(null, "A", ""),
+                                -3,
+                                "7 " + at,
+                                "7 " + at,
+                                at,
+                                null));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.02603E+11", "2,02603E+11", "2E+11"})
+    void a_receipt_number_that_a_spreadsheet_has_rounded_is_named(String receipt) {
+        assertThat(sales("SKU;Receipt;Qty\nA;" + receipt + ";1").getFirst().unreadable())
+                .isEqualTo(new UnreadableCell(Cause.RECEIPT, receipt));
     }
 
     @ParameterizedTest
