@@ -147,10 +147,10 @@ final class RunbookCommands {
         return server.run(setup + WITH_STATUSES + "token=" + token + "\n" + filledIn);
     }
 
-    /// Returns each line of the blocks in any language, and the commands within sentences.
+    /// Returns each line of the blocks other than JSON, and the commands within sentences.
     private static List<String> commands() throws IOException {
         var commands = new ArrayList<String>();
-        blocks(RUNBOOK, "\\w+").stream()
+        blocks(RUNBOOK, "(?!json)\\w+").stream()
                 .filter(it -> !it.contains(COMPOSE_SETUP) && !it.contains(COMMON_SETUP))
                 .filter(it -> !it.contains("kubectl port-forward"))
                 .flatMap(String::lines)
