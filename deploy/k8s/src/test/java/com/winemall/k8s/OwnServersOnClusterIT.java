@@ -41,7 +41,7 @@ class OwnServersOnClusterIT {
             kafka-acls.sh() { kafka kafka-acls.sh "$@"; }
             kafka-configs.sh() { kafka kafka-configs.sh "$@"; }
             kafka-topics.sh() { kafka kafka-topics.sh "$@"; }
-            export -f kafka kafka-acls.sh kafka-topics.sh
+            export -f kafka kafka-acls.sh kafka-configs.sh kafka-topics.sh
             """;
 
     /// Enters the addresses, and the values for one broker, no providers and a small node.
