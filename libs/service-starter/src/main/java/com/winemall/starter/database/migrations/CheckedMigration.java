@@ -33,7 +33,7 @@ record CheckedMigration(Consumer<List<Flyway>> conversion, FlywayMigrationStrate
     public void migrate(Flyway flyway) {
         var settings = flyway.getConfiguration();
         try (var first = awaitConnection(settings);
-                var second = settings.getDataSource().getConnection()) {
+                var second = awaitConnection(settings)) {
             PoolerCheck.requireOwnSessions(first, second);
         } catch (SQLException e) {
             throw new DataAccessResourceFailureException("database not checked for a pooler", e);

@@ -11,6 +11,9 @@ import com.winemall.test.NeedsBackends;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 @NeedsBackends
@@ -103,6 +108,31 @@ class MigrationsIT {
                 .update();
 
         assertThatCode(() -> checked.migrate(flyway)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void a_start_survives_a_timeout_of_its_second_connection() {
+        var attempts = new AtomicInteger();
+        var slow =
+                new DelegatingDataSource(flyway.getConfiguration().getDataSource()) {
+                    @Override
+                    public Connection getConnection() throws SQLException {
+                        if (attempts.incrementAndGet() == 2) {
+                            throw new SQLTransientConnectionException("request timed out");
+                        }
+                        return super.getConnection();
+                    }
+                };
+        var retrying =
+                Flyway.configure()
+                        .configuration(flyway.getConfiguration())
+                        .dataSource(slow)
+                        .connectRetries(1)
+                        .connectRetriesInterval(0)
+                        .load();
+
+        assertThatCode(() -> new CheckedMigration(_ -> {}, _ -> {}).migrate(retrying))
+                .doesNotThrowAnyException();
     }
 
     @ParameterizedTest
