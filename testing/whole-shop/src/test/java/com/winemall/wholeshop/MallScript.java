@@ -2,6 +2,7 @@ package com.winemall.wholeshop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.local.command.Mall;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,20 +10,32 @@ import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The script `mall` of a checkout.
+/// The command `mall` of a checkout.
 ///
 /// @param directory the directory in which that mall keeps its files
-/// @param options the arguments before each command
-record MallScript(Path checkout, Path directory, List<String> options) {
+/// @param program the words before each command
+record MallScript(Path checkout, Path directory, List<String> program) {
 
     /// The mall in the checkout's default directory.
     static MallScript of(Path checkout) {
-        return new MallScript(checkout, checkout.resolve(".winemall"), List.of());
+        var script = checkout.resolve("mall").toString();
+        return new MallScript(checkout, checkout.resolve(".winemall"), List.of(script));
     }
 
-    /// The same mall, run by another version.
-    MallScript runBy(Path otherCheckout) {
-        return new MallScript(otherCheckout, directory, List.of("--data", directory.toString()));
+    /// The same mall, run by the build under test. Its script is bypassed, because that rebuilds
+    /// outdated jars, which this JVM has open.
+    MallScript runByThisBuild(Path project) {
+        return new MallScript(
+                project,
+                directory,
+                List.of(
+                        Path.of(System.getProperty("java.home"), "bin/java").toString(),
+                        "-Dwinemall.project=" + project,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Mall.class.getName(),
+                        "--data",
+                        directory.toString()));
     }
 
     /// A test starts each version only once, so start caches would only slow it down.
@@ -32,15 +45,15 @@ record MallScript(Path checkout, Path directory, List<String> options) {
     }
 
     void run(String... arguments) throws IOException {
-        var all = Stream.concat(options.stream(), Stream.of(arguments)).toArray(String[]::new);
-        var builder = new InstalledProgram(checkout.resolve("mall")).with(all);
+        var command = Stream.concat(program.stream(), Stream.of(arguments)).toList();
+        var builder = new ProcessBuilder(command).redirectErrorStream(true);
         // The pom's settings are for the other tests, and an earlier version may reject them.
         builder.environment().keySet().removeIf(it -> it.matches("(WINEMALL|OTEL|LOGGING)_.*"));
         builder.environment().put("WINEMALL_SHOP_URL", "http://localhost:8080");
         var process = builder.start();
         var output = process.inputReader().lines().peek(MallExtension.OUT::println).toList();
         assertThat(process.onExit().join().exitValue())
-                .as("mall %s:%n%s", String.join(" ", all), String.join("\n", output))
+                .as("mall %s:%n%s", String.join(" ", arguments), String.join("\n", output))
                 .isZero();
     }
 

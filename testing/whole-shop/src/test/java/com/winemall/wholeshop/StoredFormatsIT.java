@@ -100,7 +100,7 @@ class StoredFormatsIT {
         }
         stop("before-upgrade");
 
-        mall = mall.runBy(PROJECT);
+        mall = mall.runByThisBuild(PROJECT);
         mall.up(PAYMENT_WINDOW);
         shop.logIn();
 
