@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks the types of the sources, on the Node.js that comes with Playwright.
+@Tag("slow")
 class SourcesTest {
 
     private static boolean hasPackages;
@@ -40,7 +41,6 @@ class SourcesTest {
 
     /// The file is in git, so that the frontend is built without npm, too.
     @Test
-    @Tag("slow")
     void the_types_of_the_api_are_those_of_the_openapi_document() throws Exception {
         assumeTrue(hasPackages, "Install npm to run openapi-typescript");
 
@@ -51,7 +51,6 @@ class SourcesTest {
     }
 
     @Test
-    @Tag("slow")
     void the_bounds_of_the_settings_are_those_of_the_openapi_document() throws Exception {
         assumeTrue(hasPackages, "Install npm to read the OpenAPI document");
 

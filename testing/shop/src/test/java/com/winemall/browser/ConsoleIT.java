@@ -265,7 +265,6 @@ class ConsoleIT extends ConsoleTest {
     }
 
     @Test
-    @Tag("smoke")
     void a_stuck_order_is_found_explained_and_cancelled_with_the_keyboard_alone() {
         var incidents = new IncidentStubs(this);
         var order = incidents.stuckOrder(shop.newShopper(), merchant.addWine(0));

@@ -6,12 +6,14 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.winemall.test.architecture.ArchitectureRules;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
 /// Checks the modules that do not apply [ArchitectureRules] themselves. Only this module has all of
 /// them on its class path.
+@Tag("slow")
 class PackageCyclesIT {
 
     @ParameterizedTest

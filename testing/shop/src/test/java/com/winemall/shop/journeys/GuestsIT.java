@@ -22,10 +22,12 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @DisplayName("Guests")
+@Tag("slow")
 class GuestsIT extends Journey {
 
     private static final Map<String, ?> PICKUP =
@@ -61,6 +63,7 @@ class GuestsIT extends Journey {
     }
 
     @Test
+    @Tag("smoke")
     void any_address_checks_out_again_and_each_session_sees_only_its_own_orders() {
         var member = shop.newShopper();
         var own = member.buy(wine, 1);
@@ -77,6 +80,7 @@ class GuestsIT extends Journey {
     }
 
     @Test
+    @Tag("smoke")
     void the_owner_claims_one_order_with_its_invoice_and_refund_and_declines_another() {
         merchant.issueInvoices();
         var mine = guest(email.toUpperCase(Locale.ROOT)).order(wine, 2, PICKUP).pay();

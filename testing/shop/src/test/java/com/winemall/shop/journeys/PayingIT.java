@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Paying")
@@ -157,6 +158,7 @@ class PayingIT extends Journey {
     }
 
     @Test
+    @Tag("slow")
     void each_part_of_a_transfer_and_each_correction_has_the_email_that_the_audit_expects() {
         var order = orderToPayByTransfer(merchant.addWine(1));
 
@@ -178,6 +180,7 @@ class PayingIT extends Journey {
     }
 
     @Test
+    @Tag("slow")
     void a_bank_statement_pays_an_order_and_its_late_transfer_fills_the_one_that_has_lapsed() {
         var wine = merchant.addWine(2);
         var late = orderToPayByTransfer(wine);
@@ -220,6 +223,7 @@ class PayingIT extends Journey {
     }
 
     @Test
+    @Tag("slow")
     void a_transfer_that_never_comes_gets_a_reminder_and_then_frees_the_bottle() {
         var wine = merchant.addWine(1);
         var order = orderToPayByTransfer(wine);
@@ -301,6 +305,7 @@ class PayingIT extends Journey {
     }
 
     @Test
+    @Tag("slow")
     void a_new_bank_account_is_announced_and_no_earlier_request_to_pay_can_be_sent_again() {
         var order = orderToPayByTransfer(merchant.addWine(1));
         var first = emailAbout(order, "PAYMENT_INSTRUCTIONS");

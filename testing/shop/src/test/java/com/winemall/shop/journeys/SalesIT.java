@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Releases, ballots and allocations")
@@ -121,6 +122,7 @@ class SalesIT extends Journey {
     }
 
     @Test
+    @Tag("slow")
     void a_ballot_publishes_that_its_winner_was_blocked_and_passes_the_bottle_on() {
         var drawn = drawOneBottle();
 
@@ -137,6 +139,7 @@ class SalesIT extends Journey {
     }
 
     @Test
+    @Tag("slow")
     void a_ballot_publishes_that_an_api_key_has_changed_the_account_of_its_winner() {
         var drawn = drawOneBottle();
         var consent = "/api/users/me/marketing";
@@ -155,6 +158,7 @@ class SalesIT extends Journey {
     }
 
     @Test
+    @Tag("slow")
     void a_bottle_that_a_till_sells_and_voids_goes_to_the_next_place_and_not_to_the_catalogue() {
         var drawn = drawOneBottle();
         var till = apiKey("CELLAR");

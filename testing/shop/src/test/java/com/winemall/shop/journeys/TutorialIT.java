@@ -12,11 +12,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the tutorial's `sh` blocks, and compares each `text` block with the output of the block
 /// before it. The services share this JVM, so killing one stops only its Kafka consumers.
+@Tag("slow")
 class TutorialIT extends Journey {
 
     private static final Path TUTORIAL = Path.of("../../docs/getting-started/tutorial.md");

@@ -25,9 +25,11 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Any mix of singles, mixed cases, rules and a promo code, with any sequence of refunds.
+@Tag("slow")
 class PriceTermsPropertyTest {
 
     private static final int SEEDS = 2_000;
