@@ -103,25 +103,23 @@ class StockReportRepository {
         Map<ProductId, Map<String, Integer>> quantities = new HashMap<>();
         jdbc.sql(
                         """
-                        select wanted.product_id, wanted.reference,
-                               coalesce(same.quantity,
-                                        (select sum(quantity)::integer from stock_report
-                                         where product_id = wanted.product_id and receipt_key = wanted.receipt_key)) as quantity
+                        select wanted.product_id, wanted.reference, coalesce(same.quantity, alike.quantity) as quantity
                         from unnest(:wines::uuid[], :references::text[], :keys::text[]) as wanted (product_id, reference, receipt_key)
                         left join stock_report same
-                            on (same.product_id, same.kind, same.reference) = (wanted.product_id, :kind, wanted.reference)
+                            on (same.product_id, same.kind, same.reference) = (wanted.product_id, :kind, wanted.reference),
+                        lateral (select sum(quantity)::integer as quantity from stock_report
+                                 where same.quantity is null
+                                   and product_id = wanted.product_id and receipt_key = wanted.receipt_key) alike
+                        where coalesce(same.quantity, alike.quantity) is not null
                         """)
                 .param("wines", texts(wanted, Map.Entry::getKey))
                 .param("references", texts(wanted, it -> it.getValue().reference()))
                 .param("keys", texts(wanted, it -> it.getValue().receiptKey()))
                 .param("kind", kind.stored())
                 .query(row -> {
-                    var quantity = row.getObject("quantity", Integer.class);
-                    if (quantity != null) {
-                        quantities
-                                .computeIfAbsent(wineOf(row), _ -> new HashMap<>())
-                                .put(row.getString("reference"), quantity);
-                    }
+                    quantities
+                            .computeIfAbsent(wineOf(row), _ -> new HashMap<>())
+                            .put(row.getString("reference"), row.getInt("quantity"));
                 });
         return quantities;
     }
