@@ -8,6 +8,7 @@ import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.winemall.settings.installation.InvalidSettingException;
+import com.winemall.starter.database.migrations.OnlineMigration;
 import com.winemall.test.Backends;
 import com.winemall.test.NeedsBackends;
 import com.winemall.test.TestClock;
@@ -147,11 +148,8 @@ class SigningKeyStoreIT {
     private static JdbcClient freshDatabase() {
         var database =
                 new DriverManagerDataSource(Backends.get().freshDatabase(), "postgres", "postgres");
-        Flyway.configure()
-                .dataSource(database)
-                .locations("classpath:db/migration")
-                .load()
-                .migrate();
+        OnlineMigration.migrate(
+                Flyway.configure().dataSource(database).locations("classpath:db/migration").load());
         return JdbcClient.create(database);
     }
 
