@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /// Issues the documents of random histories with the real rules, and validates each of them. A shop
 /// in Korea invoices the odd seeds in won, and one in France the even seeds, with the same amounts
-/// in cents. `winemall.invoices.histories` is their number; `.ci/full invoices` runs 500.
+/// in cents. `winemall.invoices.histories` is their minimum number; `.ci/full invoices` runs 500.
 ///
 /// The XML of every document is validated. Printing the pages and checking PDF/A cost more than
 /// that, so they are done only for the first document of each [Variant], unless
@@ -42,8 +42,22 @@ class InvoiceHistoriesTest {
     private static final long HISTORIES_DEFAULT = 20;
     private static final long HISTORIES =
             Long.getLong("winemall.invoices.histories", HISTORIES_DEFAULT);
+    private static final long EXTRA_HISTORIES_MAX = 100;
     private static final long FIRST = Long.getLong("winemall.simulation.first", 1);
     private static final boolean ALL_PDFS = Boolean.getBoolean("winemall.invoices.all-pdfs");
+
+    private static final Set<String> EXPECTED =
+            Set.of(
+                    "INVOICE PAYMENT",
+                    "INVOICE VAT_CHANGE",
+                    "INVOICE BUYER_CHANGE",
+                    "CREDIT_NOTE REFUND",
+                    "CREDIT_NOTE CHARGEBACK",
+                    "CREDIT_NOTE CORRECTION",
+                    "EUR STANDARD",
+                    "EUR EXPORT",
+                    "KRW STANDARD",
+                    "KRW EXPORT");
 
     private static final List<ShopSettings> SHOPS =
             List.of(shop("FR", "EUR", "123456782"), shop("KR", "KRW", "123-45-67890"));
@@ -65,27 +79,24 @@ class InvoiceHistoriesTest {
     @Test
     void the_documents_of_each_order_are_valid_and_add_up_to_its_bookings() {
         LongStream.range(FIRST, FIRST + HISTORIES).forEach(this::issueAndAddUp);
+        long extra =
+                HISTORIES < HISTORIES_DEFAULT ? 0 : issueUntilAllHasOccurred(FIRST + HISTORIES);
         System.out.printf(
                 "validating %d documents of %d histories, %d of them with their PDF%n",
-                checks.size(), HISTORIES, checks.stream().filter(Check::withPdf).count());
+                checks.size(), HISTORIES + extra, checks.stream().filter(Check::withPdf).count());
         checks.parallelStream().forEach(this::validate);
 
         assertThat(complaints).as("each complaint, with one of its documents").isEmpty();
-        // What never happens is not tested.
-        if (HISTORIES >= HISTORIES_DEFAULT) {
-            assertThat(occurred)
-                    .contains(
-                            "INVOICE PAYMENT",
-                            "INVOICE VAT_CHANGE",
-                            "INVOICE BUYER_CHANGE",
-                            "CREDIT_NOTE REFUND",
-                            "CREDIT_NOTE CHARGEBACK",
-                            "CREDIT_NOTE CORRECTION",
-                            "EUR STANDARD",
-                            "EUR EXPORT",
-                            "KRW STANDARD",
-                            "KRW EXPORT");
+    }
+
+    /// What never happens is not tested, and each new action of the histories changes all of them.
+    private long issueUntilAllHasOccurred(long firstSeed) {
+        long seed = firstSeed;
+        while (!occurred.containsAll(EXPECTED) && seed < firstSeed + EXTRA_HISTORIES_MAX) {
+            issueAndAddUp(seed++);
         }
+        assertThat(occurred).containsAll(EXPECTED);
+        return seed - firstSeed;
     }
 
     private void issueAndAddUp(long seed) {
