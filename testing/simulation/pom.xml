@@ -16,6 +16,7 @@
     <!-- This module has tests only. -->
     <maven.install.skip>true</maven.install.skip>
     <winemall.mutations.seeds>10</winemall.mutations.seeds>
+    <winemall.simulation.seeds>50</winemall.simulation.seeds>
   </properties>
 
   <dependencies>
@@ -71,10 +72,26 @@
           <skipIfEmpty>true</skipIfEmpty>
         </configuration>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <winemall.simulation.seeds>${winemall.simulation.seeds}</winemall.simulation.seeds>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- Each simulation runs its own number of seeds, with which all its expected cases occur. -->
+      <id>slow</id>
+      <properties>
+        <winemall.simulation.seeds/>
+      </properties>
+    </profile>
     <profile>
       <!-- Maven resolves test dependencies even if it skips the tests, but then builds no test jar. -->
       <id>test-doubles</id>

@@ -18,6 +18,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// A shop with its own name, logo, first page, and a colour that is too light to read on paper.
 @ShopTest
+@Tag("slow")
 class BrandingIT {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// How the frontend's files are served. [StorefrontIT] tests the pages themselves.
 @ShopTest
+@Tag("slow")
 class PageRoutesIT {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();

@@ -7,10 +7,12 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.winemall.shop.Order;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The saga's state machine and sequence diagram in the console.
+@Tag("slow")
 class SagaPagesIT extends ConsoleTest {
 
     @Test

@@ -107,7 +107,6 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    @Tag("smoke")
     void a_wine_is_found_ordered_and_paid_with_the_keyboard_alone() {
         var customer = shop.newShopper();
         giveCoupon(customer, 300_000);
@@ -157,7 +156,6 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    @Tag("smoke")
     void a_reload_while_paying_pays_once() {
         var order = logInWithUnpaidOrder();
         long captured = shop.ledger().captured();

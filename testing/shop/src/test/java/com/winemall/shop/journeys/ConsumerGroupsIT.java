@@ -17,9 +17,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.util.ClassUtils;
 
+@Tag("slow")
 class ConsumerGroupsIT extends Journey {
 
     private static final Path REFERENCE = Path.of("../../docs/concepts/messaging.md");

@@ -9,6 +9,7 @@ import com.winemall.shop.Shopper;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Coupons")
@@ -88,6 +89,7 @@ class CouponsIT extends Journey {
     }
 
     @Test
+    @Tag("slow")
     void of_30_customers_at_once_10_get_a_coupon_and_the_first_on_the_waitlist_gets_the_next() {
         var campaign = merchant.startCampaign(10, DISCOUNT, Map.of());
         var shoppers = shop.newShoppers(30);

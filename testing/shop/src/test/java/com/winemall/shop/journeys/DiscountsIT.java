@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -63,6 +64,7 @@ class DiscountsIT extends Journey {
     }
 
     @Test
+    @Tag("slow")
     void of_200_buyers_of_cases_and_singles_none_gets_a_bottle_that_is_not_there() {
         var red = merchant.addWine(120);
         var white = merchant.addWine(60);

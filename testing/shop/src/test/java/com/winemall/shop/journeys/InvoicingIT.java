@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Invoicing")
 class InvoicingIT extends Journey {
 
     @Test
+    @Tag("slow")
     void a_customer_gets_an_invoice_a_credit_note_and_both_again_for_a_new_address() {
         merchant.issueInvoices();
         var wine = merchant.addWine(3);

@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 @DisplayName("Replenishing from the supplier")
+@Tag("slow")
 class SupplierIT extends Journey {
 
     private static final int REORDERED = 6;

@@ -11,10 +11,12 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the commands of the integration guide's recipe for a warehouse.
+@Tag("slow")
 class WarehouseIT extends Journey {
 
     private static final Path GUIDE = Path.of("../../docs/how-to/integrations.md");
