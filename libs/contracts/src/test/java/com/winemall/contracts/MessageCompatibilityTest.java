@@ -28,9 +28,7 @@ class MessageCompatibilityTest {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final String ADVICE =
             "%s breaks a rolling upgrade. Keep its name, fields and types, and make new fields"
-                    + " optional. If this major version has no release yet and the change is"
-                    + " intended, commit it and put that commit's hash in"
-                    + " testing/release/previous-release.";
+                    + " optional.";
 
     /// Returns `topic/Type.json` for each golden file of the previous release.
     static List<Path> previousSamples() throws IOException {

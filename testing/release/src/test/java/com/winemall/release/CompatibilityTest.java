@@ -22,9 +22,6 @@ class CompatibilityTest {
 
     private static final Path PREVIOUS = ROOT.resolve("target/previous-release");
     private static final String OPENAPI = "docs/reference/openapi.yaml";
-    private static final String UNLESS_UNRELEASED =
-            " If this major version has no release yet and the change is intended, commit it and"
-                    + " put that commit's hash in testing/release/previous-release.";
 
     /// Requests that are now rejected for safety. Each has a row in the upgrade notes.
     private static final List<String> REJECTED_FOR_SAFETY =
@@ -35,19 +32,15 @@ class CompatibilityTest {
         assertThat(PREVIOUS.resolve("exported")).as("Run .ci/full compatibility").exists();
     }
 
+    /// While a version is being published, the baseline is still the release before it.
     @Test
-    void the_named_commit_is_the_latest_release_of_this_major_version() {
-        var major = VERSION.substring(0, VERSION.indexOf('.') + 1);
-        var latest =
-                find("(?m)^## ([\\d.]+)$", read("CHANGELOG.md")).stream()
-                        .filter(version -> version.startsWith(major) && !version.equals(VERSION))
-                        .limit(1)
-                        .toList();
+    void the_baseline_is_the_latest_release() {
+        var releases = find("(?m)^## ([\\d.]+)$", read("CHANGELOG.md"));
+        var baseline = find("(?m)^## (\\d\\S+)", read(PREVIOUS.resolve("CHANGELOG.md"))).getFirst();
 
-        assertThat(latest)
-                .as("Put the commit of this release in testing/release/previous-release.")
-                .isSubsetOf(
-                        find("(?m)^  <version>(.+)</version>", read(PREVIOUS.resolve("pom.xml"))));
+        assertThat(baseline)
+                .as("Put the commit of the latest release in testing/release/previous-release.")
+                .isIn(releases.subList(0, releases.contains(VERSION) ? 2 : 1));
     }
 
     @Test
@@ -57,7 +50,7 @@ class CompatibilityTest {
                         yaml(PREVIOUS.resolve(OPENAPI)), yaml(ROOT.resolve(OPENAPI)));
 
         assertThat(changes)
-                .as("Undo these breaking changes of the HTTP API." + UNLESS_UNRELEASED)
+                .as("Undo these breaking changes of the HTTP API.")
                 .isSubsetOf(REJECTED_FOR_SAFETY);
     }
 
@@ -69,7 +62,7 @@ class CompatibilityTest {
         assertThat(settingsOf(PREVIOUS))
                 .isNotEmpty()
                 .filteredOn(setting -> !present.contains(setting))
-                .as("Restore these settings." + UNLESS_UNRELEASED)
+                .as("Restore these settings.")
                 .isEmpty();
     }
 
@@ -85,7 +78,7 @@ class CompatibilityTest {
         assertThat(released)
                 .isNotEmpty()
                 .filteredOn(file -> !isUnchanged(file))
-                .as("Restore these migrations, and add a new one instead." + UNLESS_UNRELEASED)
+                .as("Restore these migrations, and add a new one instead.")
                 .isEmpty();
     }
 
