@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// Simulates thousands of shops. `-Dwinemall.simulation.seeds=100000` runs more of them,
+/// Simulates one shop for each seed. `-Dwinemall.simulation.seeds=100000` runs more of them,
 /// `-Dwinemall.simulation.first=…` others.
 class PlaceOrderSimulation {
 
