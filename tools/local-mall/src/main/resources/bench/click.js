@@ -17,7 +17,8 @@ async (campaign, clickAt) => {
   const primary = "button.primary:not([aria-disabled=true])";
   const button = campaign ? primary : `button.huge, .offer-bar ${primary}`;
   const rejection = ".offer-bar .notice";
-  const lost = campaign ? ".badge" : `.status-panel.settled, .status-panel p.number, ${rejection}`;
+  const position = ".status-panel p.number:not([role=timer])";
+  const lost = campaign ? ".badge" : `.status-panel.settled, ${position}, ${rejection}`;
   const won = campaign ? "code" : ".status-panel .countdown";
   await whenShown(`${button}, ${lost}`);
   find(button)?.click();

@@ -3,6 +3,7 @@ package com.winemall.wholeshop;
 import static com.winemall.wholeshop.BuyingIT.assertHeading;
 import static com.winemall.wholeshop.BuyingIT.click;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -162,6 +163,22 @@ class RealPageIT {
         var bench = RecordedVisit.of(SHOP, sale, generated, "WITH_PASSWORD");
 
         assertThat(shapes(bench)).containsExactlyInAnyOrderElementsOf(shapes(sent));
+    }
+
+    @Test
+    void the_script_for_real_pages_takes_no_countdown_for_a_waitlist_position(Page page) {
+        var wines = List.of(offers.wine("Real", 2));
+        var start = Instant.now().plusSeconds(600);
+        var id = offers.plannedOffer("Real", wines, 2, 1, true, start);
+        setCookies(page, "access", real.accessToken(), Instant.now().plusSeconds(600));
+        open(page, new Sale(Sale.Kind.RELEASE, id, "", wines, 2, start));
+        page.getByRole(AriaRole.TIMER).waitFor();
+
+        var script = contentOf(Sale.class.getResource("/bench/click.js"));
+        page.evaluate("void (%s)(null, 0).then(it => window.seen = it)".formatted(script));
+        MALL.client().post("/api/sales/" + id + "/open", MALL.admin(), Map.of()).expect(200);
+
+        assertThat(page.waitForFunction("window.seen").evaluate("it => 'won' in it")).isEqualTo(true);
     }
 
     private Sale release(int bottles) {
