@@ -175,10 +175,11 @@ class RealPageIT {
         page.getByRole(AriaRole.TIMER).waitFor();
 
         var script = contentOf(Sale.class.getResource("/bench/click.js"));
-        page.evaluate("void (%s)(null, 0).then(it => window.seen = it)".formatted(script));
+        page.evaluate("void (%s)(null, Date.now()).then(it => window.seen = it)".formatted(script));
         MALL.client().post("/api/sales/" + id + "/open", MALL.admin(), Map.of()).expect(200);
 
-        assertThat(page.waitForFunction("window.seen").evaluate("it => 'won' in it")).isEqualTo(true);
+        page.waitForCondition(() -> page.evaluate("window.seen") != null);
+        assertThat(page.evaluate("'won' in window.seen")).isEqualTo(true);
     }
 
     private Sale release(int bottles) {
