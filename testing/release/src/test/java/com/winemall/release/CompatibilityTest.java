@@ -23,7 +23,8 @@ class CompatibilityTest {
     private static final Path PREVIOUS = ROOT.resolve("target/previous-release");
     private static final String OPENAPI = "docs/reference/openapi.yaml";
 
-    /// Requests that are now rejected for safety. Each has a row in the upgrade notes.
+    /// Requests that the baseline accepts, and that are rejected for safety. Each has a row in the
+    /// upgrade notes.
     private static final List<String> REJECTED_FOR_SAFETY =
             List.of("post /api/price-quotes body.lines has a lower maxItems");
 
