@@ -25,8 +25,7 @@ class CompatibilityTest {
 
     /// Requests that the baseline accepts, and that are rejected for safety. Each has a row in the
     /// upgrade notes.
-    private static final List<String> REJECTED_FOR_SAFETY =
-            List.of("post /api/price-quotes body.lines has a lower maxItems");
+    private static final List<String> REJECTED_FOR_SAFETY = List.of();
 
     @BeforeAll
     static void require_the_previous_release() {
