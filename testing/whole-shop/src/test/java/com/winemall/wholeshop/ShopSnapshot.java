@@ -9,6 +9,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,7 @@ final class ShopSnapshot {
     private static final String ORDERS = "/api/orders?scope=all";
 
     private final Map<String, String> values = new TreeMap<>();
+    private final Instant takenAt = Instant.now();
     private final ShopCalls shop;
     private final HttpClient http;
 
@@ -45,11 +48,27 @@ final class ShopSnapshot {
     List<String> lossesIn(ShopSnapshot later) {
         return values.entrySet().stream()
                 .filter(it -> !it.getValue().equals(later.values.get(it.getKey())))
+                .filter(it -> !isExtendedIn(later, it.getKey()))
                 .map(it ->
                         "%s was %s, and is %s"
                                 .formatted(
                                         it.getKey(), it.getValue(), later.values.get(it.getKey())))
                 .toList();
+    }
+
+    /// The shop extends running deadlines by the time for which it was stopped.
+    private boolean isExtendedIn(ShopSnapshot later, String key) {
+        if (!key.matches(".*/(paymentDueAt|endsAt)") || !later.values.containsKey(key)) {
+            return false;
+        }
+        var extension = Duration.between(timeAt(key), later.timeAt(key));
+        return timeAt(key).isAfter(takenAt)
+                && extension.isPositive()
+                && extension.compareTo(Duration.between(takenAt, later.takenAt)) < 0;
+    }
+
+    private Instant timeAt(String key) {
+        return Instant.parse(values.get(key).replace("\"", ""));
     }
 
     int size() {
@@ -74,8 +93,8 @@ final class ShopSnapshot {
     private void addOrders(String period) {
         for (var order : addList(ORDERS, "/id")) {
             addResponse(pathOf("/api/orders", order) + "/refunds?all=true");
-            // A backorder asks for its stock again from time to time.
-            if (order.get("status").asString().equals("BACKORDERED")) {
+            // A backorder asks for its stock again from time to time, and a deadline is extended.
+            if (order.get("status").asString().matches("BACKORDERED|NOTPAYED")) {
                 values.remove(ORDERS + " " + order.get("id").asString() + "/updatedAt");
             }
         }
