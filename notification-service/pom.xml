@@ -4,7 +4,7 @@
   <parent>
     <groupId>com.winemall</groupId>
     <artifactId>winemall</artifactId>
-    <version>2.1.0</version>
+    <version>2.2.0-SNAPSHOT</version>
   </parent>
 
   <artifactId>notification-service</artifactId>

@@ -227,7 +227,7 @@ services:
   simulators:
     <<: *container
     profiles: [simulators]
-    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/simulators:${WINEMALL_TAG:-2.1.0}
+    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/simulators:${WINEMALL_TAG:-2.2.0-SNAPSHOT}
     mem_limit: ${WINEMALL_SIMULATORS_MEMORY:-288m}
     command:
       - --data=/data
@@ -248,7 +248,7 @@ services:
 
   user-service:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/user-service:${WINEMALL_TAG:-2.1.0}
+    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/user-service:${WINEMALL_TAG:-2.2.0-SNAPSHOT}
     depends_on: *needs
     environment:
       <<: [*defaults, *no-secrets]
@@ -265,7 +265,7 @@ services:
 
   product-service:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/product-service:${WINEMALL_TAG:-2.1.0}
+    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/product-service:${WINEMALL_TAG:-2.2.0-SNAPSHOT}
     depends_on: *needs
     environment:
       <<: [*defaults, *no-secrets]
@@ -275,7 +275,7 @@ services:
 
   order-service:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/order-service:${WINEMALL_TAG:-2.1.0}
+    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/order-service:${WINEMALL_TAG:-2.2.0-SNAPSHOT}
     depends_on: *needs
     # For WINEMALL_SHOP_TEXTS=/texts.
     volumes: [./texts:/texts:ro]
@@ -293,7 +293,7 @@ services:
 
   coupon-service:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/coupon-service:${WINEMALL_TAG:-2.1.0}
+    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/coupon-service:${WINEMALL_TAG:-2.2.0-SNAPSHOT}
     depends_on: *needs
     environment:
       <<: [*redis, *defaults, *no-secrets]
@@ -303,7 +303,7 @@ services:
 
   order-orchestrator:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/order-orchestrator:${WINEMALL_TAG:-2.1.0}
+    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/order-orchestrator:${WINEMALL_TAG:-2.2.0-SNAPSHOT}
     depends_on: *needs
     environment:
       <<: [*defaults, *no-secrets]
@@ -313,7 +313,7 @@ services:
 
   notification-service:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/notification-service:${WINEMALL_TAG:-2.1.0}
+    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/notification-service:${WINEMALL_TAG:-2.2.0-SNAPSHOT}
     depends_on: *needs
     environment:
       <<: [*defaults, *no-secrets]
@@ -326,7 +326,7 @@ services:
 
   gateway:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/gateway:${WINEMALL_TAG:-2.1.0}
+    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/gateway:${WINEMALL_TAG:-2.2.0-SNAPSHOT}
     ports: ["${WINEMALL_GATEWAY_AT:-127.0.0.1:8080}:8080"]
     # Enough for the 15,000 open pages that it accepts (docs/operations/operations.md).
     mem_limit: ${WINEMALL_GATEWAY_MEMORY:-1g}

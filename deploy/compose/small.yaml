@@ -35,7 +35,7 @@ services:
     extends: {file: compose.yaml, service: https}
 
   shop:
-    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/all-in-one:${WINEMALL_TAG:-2.1.0}
+    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/all-in-one:${WINEMALL_TAG:-2.2.0-SNAPSHOT}
     # Only get-images pulls it.
     pull_policy: never
     restart: unless-stopped

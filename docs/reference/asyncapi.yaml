@@ -2,7 +2,7 @@
 asyncapi: "3.0.0"
 info:
   title: WineMall
-  version: "2.1.0"
+  version: "2.2.0-SNAPSHOT"
   description: |
     All Kafka messages of WineMall.
 

@@ -38,7 +38,7 @@ info:
     identifier: Apache-2.0
     name: Apache-2.0
   title: WineMall
-  version: 2.1.0
+  version: 2.2.0-SNAPSHOT
 servers:
 - description: Generated server url
   url: http://localhost:8080

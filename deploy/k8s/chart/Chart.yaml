@@ -2,6 +2,6 @@ apiVersion: v2
 name: winemall
 description: A shop for wines that run out
 type: application
-version: 2.1.0
-appVersion: "2.1.0"
+version: 2.2.0-SNAPSHOT
+appVersion: "2.2.0-SNAPSHOT"
 kubeVersion: ">=1.30.0-0"

@@ -43,7 +43,7 @@ final class AsyncApi {
             """;
 
     /// `tools/version` writes this.
-    private static final String VERSION = "2.1.0";
+    private static final String VERSION = "2.2.0-SNAPSHOT";
 
     private static final String BINDING_VERSION = "0.5.0";
 

@@ -44,7 +44,7 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 public class OpenApiAutoConfiguration {
 
     /// `tools/version` writes this.
-    private static final String VERSION = "2.1.0";
+    private static final String VERSION = "2.2.0-SNAPSHOT";
 
     private static final String INTRODUCTION =
             """
