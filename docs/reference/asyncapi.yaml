@@ -165,7 +165,7 @@ channels:
   order.replies:
     address: order.replies
     summary: Replies to order-service.
-    description: "Key: saleId (StockEarmarked, StockAllotted, AllotmentReduced, EarmarkSoldAtPos, AllotmentSoldAtPos, AllotmentRejected, AllotmentReturned), orderId (HoldExtended, HoldNotExtended, WinnerNotified), productId (ShortageChanged). From product-service, notification-service to order-service."
+    description: "Key: saleId (StockEarmarked, StockAllotted, AllotmentReduced, EarmarkSoldAtPos, AllotmentSoldAtPos, AllotmentRejected, AllotmentReturned), productId (ShortageChanged), orderId (CustomerNotified). From product-service, notification-service to order-service."
     messages:
       StockEarmarked:
         $ref: "#/components/messages/StockEarmarked"
@@ -181,14 +181,10 @@ channels:
         $ref: "#/components/messages/AllotmentRejected"
       AllotmentReturned:
         $ref: "#/components/messages/AllotmentReturned"
-      HoldExtended:
-        $ref: "#/components/messages/HoldExtended"
-      HoldNotExtended:
-        $ref: "#/components/messages/HoldNotExtended"
       ShortageChanged:
         $ref: "#/components/messages/ShortageChanged"
-      WinnerNotified:
-        $ref: "#/components/messages/WinnerNotified"
+      CustomerNotified:
+        $ref: "#/components/messages/CustomerNotified"
     bindings:
       kafka:
         bindingVersion: "0.5.0"
@@ -196,7 +192,7 @@ channels:
   product.commands:
     address: product.commands
     summary: Stock commands.
-    description: "Key: orderId (ReserveStock, CommitStock, AdjustHold, ReleaseStock, ReturnStock, ExtendHold), saleId (EarmarkStock, AllotStock, ReduceAllotment, PromiseAllotment, ReturnAllotment). From order-orchestrator, order-service to product-service."
+    description: "Key: orderId (ReserveStock, CommitStock, AdjustHold, ReleaseStock, ReturnStock), saleId (EarmarkStock, AllotStock, ReduceAllotment, PromiseAllotment, ReturnAllotment). From order-orchestrator, order-service to product-service."
     messages:
       ReserveStock:
         $ref: "#/components/messages/ReserveStock"
@@ -218,8 +214,6 @@ channels:
         $ref: "#/components/messages/PromiseAllotment"
       ReturnAllotment:
         $ref: "#/components/messages/ReturnAllotment"
-      ExtendHold:
-        $ref: "#/components/messages/ExtendHold"
     bindings:
       kafka:
         bindingVersion: "0.5.0"
@@ -556,23 +550,21 @@ operations:
       - $ref: "#/channels/order.replies/messages/AllotmentSoldAtPos"
       - $ref: "#/channels/order.replies/messages/AllotmentRejected"
       - $ref: "#/channels/order.replies/messages/AllotmentReturned"
-      - $ref: "#/channels/order.replies/messages/HoldExtended"
-      - $ref: "#/channels/order.replies/messages/HoldNotExtended"
       - $ref: "#/channels/order.replies/messages/ShortageChanged"
   notification-service.send.order.replies:
     action: send
     channel:
       $ref: "#/channels/order.replies"
-    summary: Starts the payment window of a ballot's winner.
+    summary: Starts the payment window of a customer who learns of the order by email.
     tags:
       - name: notification-service
     messages:
-      - $ref: "#/channels/order.replies/messages/WinnerNotified"
+      - $ref: "#/channels/order.replies/messages/CustomerNotified"
   order-service.receive.order.replies:
     action: receive
     channel:
       $ref: "#/channels/order.replies"
-    summary: "Opens the sale or reports the missing stock, and settles the allotment at the end. Extends payment deadlines."
+    summary: "Opens the sale or reports the missing stock, and settles the allotment at the end. Starts payment windows."
     tags:
       - name: order-service
   order-orchestrator.send.product.commands:
@@ -592,7 +584,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/product.commands"
-    summary: "Reserves and returns the stock of a sale, and extends the hold of an order."
+    summary: Reserves and returns the stock of a sale.
     tags:
       - name: order-service
     messages:
@@ -601,7 +593,6 @@ operations:
       - $ref: "#/channels/product.commands/messages/ReduceAllotment"
       - $ref: "#/channels/product.commands/messages/PromiseAllotment"
       - $ref: "#/channels/product.commands/messages/ReturnAllotment"
-      - $ref: "#/channels/product.commands/messages/ExtendHold"
   product-service.receive.product.commands:
     action: receive
     channel:
@@ -879,6 +870,9 @@ components:
             allOf:
               - $ref: "#/components/schemas/PriceTerms"
             description: The price terms of the lapsed order that this one reinstates; otherwise absent.
+          unattended:
+            type: boolean
+            description: "True if the order was placed while its customer may be away, and otherwise absent."
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -913,6 +907,7 @@ components:
               freeFrom: 50000
             zone: Asia/Seoul
             won: true
+            unattended: true
         - name: bare
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -1107,7 +1102,6 @@ components:
           - orderId
           - version
           - paymentDueAt
-          - heldUntil
         properties:
           orderId:
             $ref: "#/components/schemas/OrderId"
@@ -1118,10 +1112,6 @@ components:
             type: string
             format: date-time
             description: The new deadline.
-          heldUntil:
-            type: string
-            format: date-time
-            description: When the stock hold expires.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1135,7 +1125,6 @@ components:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             version: 3
             paymentDueAt: "2026-01-02T03:04:05.006007Z"
-            heldUntil: "2026-01-02T03:30:00Z"
     PaymentPageOpened:
       name: PaymentPageOpened
       description: "The customer has gone to the payment provider's page, which postpones the payment request email. The order keeps its status, and the saga does not read this event."
@@ -1183,7 +1172,7 @@ components:
             paymentDueAt: "2026-01-02T03:30:00Z"
     PaymentMethodChosen:
       name: PaymentMethodChosen
-      description: "The customer will pay at pick-up or by transfer, and the stock is held until the deadline. Resent if the customer changes the payment method."
+      description: The customer will pay at pick-up or by transfer. Resent if the customer changes the payment method.
       headers:
         type: object
         properties:
@@ -1347,6 +1336,9 @@ components:
             items:
               $ref: "#/components/schemas/NamedSaving"
             description: "The automatic discounts and the savings of mixed cases, which are part of `discount`; absent if there are none."
+          afterOutage:
+            type: boolean
+            description: "True if the deadline has moved because the shop could not take payments, and otherwise absent."
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1370,6 +1362,7 @@ components:
             revisedAt: "2026-01-02T03:04:05.006007Z"
             lines: []
             discount: 0
+            afterOutage: true
         - name: paid
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -4530,6 +4523,9 @@ components:
             items:
               $ref: "#/components/schemas/ProductId"
             description: The wines that the promo code discounts; absent for all.
+          unattended:
+            type: boolean
+            description: "True if the customer learns of the order by email, so that the payment window starts when that is sent; otherwise absent."
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4560,6 +4556,7 @@ components:
             total: 939000
             reservedAfterWait: false
             paymentDueAt: "2026-01-02T03:30:00Z"
+            unattended: true
         - name: bare
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -5227,78 +5224,6 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             quantity: 38
             targetReleaseUnits: 138
-    HoldExtended:
-      name: HoldExtended
-      description: The order's stock hold was extended.
-      headers:
-        type: object
-        properties:
-          ce_type:
-            const: HoldExtended
-      traits:
-        - $ref: "#/components/messageTraits/cloudEvent"
-      payload:
-        title: HoldExtended
-        type: object
-        required:
-          - commandId
-          - orderId
-          - heldUntil
-        properties:
-          commandId:
-            $ref: "#/components/schemas/CommandId"
-          orderId:
-            $ref: "#/components/schemas/OrderId"
-          heldUntil:
-            type: string
-            format: date-time
-            description: The earliest time at which the hold expires.
-      bindings:
-        kafka:
-          bindingVersion: "0.5.0"
-          key:
-            type: string
-            format: uuid
-            description: The orderId.
-      examples:
-        - name: full
-          payload:
-            commandId: "0199a0b0-0000-7000-8000-000000000001/extension/1"
-            orderId: "0199a0b0-0000-7000-8000-000000000001"
-            heldUntil: "2026-01-02T03:30:00Z"
-    HoldNotExtended:
-      name: HoldNotExtended
-      description: "There are backorders for one of the products, or the hold has ended."
-      headers:
-        type: object
-        properties:
-          ce_type:
-            const: HoldNotExtended
-      traits:
-        - $ref: "#/components/messageTraits/cloudEvent"
-      payload:
-        title: HoldNotExtended
-        type: object
-        required:
-          - commandId
-          - orderId
-        properties:
-          commandId:
-            $ref: "#/components/schemas/CommandId"
-          orderId:
-            $ref: "#/components/schemas/OrderId"
-      bindings:
-        kafka:
-          bindingVersion: "0.5.0"
-          key:
-            type: string
-            format: uuid
-            description: The orderId.
-      examples:
-        - name: full
-          payload:
-            commandId: "0199a0b0-0000-7000-8000-000000000001/extension/1"
-            orderId: "0199a0b0-0000-7000-8000-000000000001"
     ShortageChanged:
       name: ShortageChanged
       description: "These paid orders lack units of the product, because they were sold at the POS."
@@ -5346,18 +5271,18 @@ components:
             version: 2
             orders:
               - "0199a0b0-0000-7000-8000-000000000001"
-    WinnerNotified:
-      name: WinnerNotified
-      description: "The email to the winner of a ballot was sent, or never will be. The payment window starts then."
+    CustomerNotified:
+      name: CustomerNotified
+      description: "The payment request of an unattended order was sent, or never will be. The payment window starts then."
       headers:
         type: object
         properties:
           ce_type:
-            const: WinnerNotified
+            const: CustomerNotified
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: WinnerNotified
+        title: CustomerNotified
         type: object
         required:
           - commandId
@@ -5386,7 +5311,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     ReserveStock:
       name: ReserveStock
-      description: "Reserve all lines of the order, or none."
+      description: "Reserve all lines of the order, or none. The hold lasts until the saga commits or releases it."
       headers:
         type: object
         properties:
@@ -5403,8 +5328,6 @@ components:
           - customerId
           - lines
           - whenOutOfStock
-          - holdFor
-          - holdForAfterBackorder
           - waitUntil
         properties:
           commandId:
@@ -5421,14 +5344,6 @@ components:
             $ref: "#/components/schemas/WhenOutOfStock"
           saleId:
             $ref: "#/components/schemas/SaleId"
-          holdFor:
-            type: string
-            format: duration
-            description: The duration of the hold if the units are in stock now.
-          holdForAfterBackorder:
-            type: string
-            format: duration
-            description: The duration of the hold once a backorder is filled.
           waitUntil:
             type: string
             format: date-time
@@ -5458,8 +5373,6 @@ components:
                 quantity: 1
             whenOutOfStock: BACKORDER
             saleId: "0199a0b0-0000-7000-8000-000000000005"
-            holdFor: PT6M30S
-            holdForAfterBackorder: PT31M
             waitUntil: "2026-01-02T03:30:00Z"
         - name: bare
           payload:
@@ -5472,8 +5385,6 @@ components:
               - productId: "0199a0b0-0000-7000-8000-000000000004"
                 quantity: 1
             whenOutOfStock: CANCEL
-            holdFor: PT6M30S
-            holdForAfterBackorder: PT31M
             waitUntil: "2026-01-02T03:30:00Z"
         - name: discounted
           payload:
@@ -5486,8 +5397,6 @@ components:
               - productId: "0199a0b0-0000-7000-8000-000000000004"
                 quantity: 1
             whenOutOfStock: CANCEL
-            holdFor: PT5M
-            holdForAfterBackorder: PT5M
             waitUntil: "2026-01-02T03:04:05.006007Z"
             priceRequest:
               groups:
@@ -6014,71 +5923,6 @@ components:
               version: 2
               productId: "0199a0b0-0000-7000-8000-000000000003"
               otherItemId: "01950000-0000-7000-8000-0000000000e2"
-    ExtendHold:
-      name: ExtendHold
-      description: "Extend an order's stock hold, unless there are backorders for one of its products."
-      headers:
-        type: object
-        properties:
-          ce_type:
-            const: ExtendHold
-      traits:
-        - $ref: "#/components/messageTraits/cloudEvent"
-      payload:
-        title: ExtendHold
-        type: object
-        required:
-          - commandId
-          - orderId
-          - lines
-          - until
-          - despiteBackorders
-        properties:
-          commandId:
-            $ref: "#/components/schemas/CommandId"
-          orderId:
-            $ref: "#/components/schemas/OrderId"
-          lines:
-            type: array
-            items:
-              $ref: "#/components/schemas/OrderLine"
-          until:
-            type: string
-            format: date-time
-            description: The new expiry; a hold that already expires later is unchanged.
-          despiteBackorders:
-            type: boolean
-            description: "Whether the shop has granted the time, so that backorders do not matter."
-      bindings:
-        kafka:
-          bindingVersion: "0.5.0"
-          key:
-            type: string
-            format: uuid
-            description: The orderId.
-      examples:
-        - name: full
-          payload:
-            commandId: "0199a0b0-0000-7000-8000-000000000001/extension/1"
-            orderId: "0199a0b0-0000-7000-8000-000000000001"
-            lines:
-              - productId: "0199a0b0-0000-7000-8000-000000000003"
-                quantity: 2
-              - productId: "0199a0b0-0000-7000-8000-000000000004"
-                quantity: 1
-            until: "2026-01-02T03:30:00Z"
-            despiteBackorders: false
-        - name: granted
-          payload:
-            commandId: "0199a0b0-0000-7000-8000-000000000001/extension/1"
-            orderId: "0199a0b0-0000-7000-8000-000000000001"
-            lines:
-              - productId: "0199a0b0-0000-7000-8000-000000000003"
-                quantity: 2
-              - productId: "0199a0b0-0000-7000-8000-000000000004"
-                quantity: 1
-            until: "2026-01-02T03:30:00Z"
-            despiteBackorders: true
     PackSizeChanged:
       name: PackSizeChanged
       description: The product's pack size (bottles per unit) changed. A product for which this was never sent is sold in single bottles.
@@ -6825,7 +6669,6 @@ components:
           - orderId
           - lines
           - fromBackorder
-          - heldUntil
         properties:
           commandId:
             $ref: "#/components/schemas/CommandId"
@@ -6838,10 +6681,6 @@ components:
           fromBackorder:
             type: boolean
             description: Whether the order was backordered.
-          heldUntil:
-            type: string
-            format: date-time
-            description: When the hold expires.
           priceTerms:
             title: PriceTerms
             allOf:
@@ -6871,7 +6710,6 @@ components:
                 unitPrice: 89000
                 quantity: 1
             fromBackorder: true
-            heldUntil: "2026-01-02T03:30:00Z"
         - name: discounted
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000001/check-stock/forward"
@@ -6883,7 +6721,6 @@ components:
                 unitPrice: 400000
                 quantity: 2
             fromBackorder: false
-            heldUntil: "2026-01-02T03:04:05.006007Z"
             priceTerms:
               wines:
                 - productId: "0199a0b0-0000-7000-8000-000000000003"
@@ -7118,7 +6955,7 @@ components:
             orderVersion: 6
     StockCommitRejected:
       name: StockCommitRejected
-      description: "The stock cannot be committed: the hold expired or does not exist."
+      description: "The stock cannot be committed: the order has no hold, as after a data loss."
       headers:
         type: object
         properties:

@@ -120,6 +120,7 @@ export function AwaitingPayment({
 function detailOf(order: OrderProps["order"], isDeclined: boolean, isLate: boolean) {
   const text = messages.status.toPay;
   if (isDeclined) return text.declinedDetail;
+  if (order.extendedAfterOutage) return text.outageDetail;
   if (order.graceEndsAt === order.paymentDueAt) return text.graceDetail;
   if (canPayOffline) return text.chooseBy;
   return isLate ? text.lateDetail : text.detail;

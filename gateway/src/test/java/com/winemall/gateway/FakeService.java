@@ -7,6 +7,7 @@ import com.winemall.test.TestTokens;
 import com.winemall.tokens.Revocation;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -166,7 +167,9 @@ final class FakeService {
 
     private Publisher<Void> settings(HttpServerRequest request, HttpServerResponse response) {
         var saved = settings;
-        long after = Long.parseLong(request.uri().substring(request.uri().indexOf('=') + 1));
+        long after =
+                Long.parseLong(
+                        new QueryStringDecoder(request.uri()).parameters().get("after").getFirst());
         return saved == null || saved.get("version").asLong() <= after
                 ? response.status(204).send()
                 : response.sendByteArray(Mono.just(JSON.writeValueAsBytes(saved)));

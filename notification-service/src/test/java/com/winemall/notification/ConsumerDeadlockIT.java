@@ -200,6 +200,7 @@ class ConsumerDeadlockIT {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -210,7 +211,7 @@ class ConsumerDeadlockIT {
 
     /// A poll locks all its orders at once, so its first step names those that it changes later.
     private PaymentExtended unchanged(OrderId order) {
-        return new PaymentExtended(order, 2, now, now);
+        return new PaymentExtended(order, 2, now);
     }
 
     private static OrderId orderInPartition(int partition) {
@@ -229,7 +230,7 @@ class ConsumerDeadlockIT {
     }
 
     private PaymentExtended extended(OrderId order) {
-        return new PaymentExtended(order, 3, now.plusSeconds(1_200), now.plusSeconds(1_260));
+        return new PaymentExtended(order, 3, now.plusSeconds(1_200));
     }
 
     private static UUID newId() {

@@ -52,7 +52,7 @@ import com.winemall.contracts.pricing.PricedLine;
 import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.contracts.pricing.PromoCodeProblem;
 import com.winemall.contracts.product.ProductEvent.StockDepleted;
-import com.winemall.contracts.reply.WinnerNotified;
+import com.winemall.contracts.reply.CustomerNotified;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.AccountState;
@@ -73,8 +73,11 @@ import com.winemall.notification.email.EmailRepository;
 import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.notification.provider.ses.SesServer.Response;
 import com.winemall.notification.sending.EmailSending;
+import com.winemall.notification.sending.InMemoryPaymentDueClient;
 import com.winemall.notification.webhook.Receiver;
 import com.winemall.settings.installation.ServiceKeys;
+import com.winemall.starter.clients.api.order.PaymentDueLookupApi.PaymentDue;
+import com.winemall.starter.clients.api.order.PaymentDueLookupApi.State;
 import com.winemall.starter.secret.LinkTokenCipher;
 import com.winemall.starter.secret.Secret;
 import com.winemall.test.StoredText;
@@ -1468,11 +1471,11 @@ class NotificationServiceIT {
         ORDERS.send(
                 new OrderEvent.PaymentRequestRevised(
                         order, 6, customer, method, 20_000, due, null, null, now, List.of(), 0,
-                        null));
+                        null, null));
         ORDERS.send(
                 new OrderEvent.PaymentRequestRevised(
                         order, 4, customer, method, 90_000, due, null, null, now, List.of(), 0,
-                        null));
+                        null, null));
 
         await().until(() ->
                 jdbc.sql("select exists (select from email where cause = ?)")
@@ -1504,6 +1507,7 @@ class NotificationServiceIT {
                         null,
                         null,
                         null,
+                        null,
                         null));
         await().until(() -> contentsOfOrder().size() == 1);
 
@@ -1520,6 +1524,7 @@ class NotificationServiceIT {
                         now,
                         List.of(kept),
                         0,
+                        null,
                         null));
 
         await().untilAsserted(() ->
@@ -1552,7 +1557,7 @@ class NotificationServiceIT {
                 "/api/notifications/" + awaitListed(order, "SENT").at("/id").asString() + "/text";
         var later = TestClock.now().plus(Duration.ofDays(2)).truncatedTo(ChronoUnit.SECONDS);
 
-        ORDERS.send(new OrderEvent.PaymentExtended(order, 3, later, later));
+        ORDERS.send(new OrderEvent.PaymentExtended(order, 3, later));
         await().until(
                         () ->
                                 jdbc.sql(
@@ -1744,11 +1749,51 @@ class NotificationServiceIT {
                     new CustomerRegistered(
                             customer, 1, address, "Kim", "en", addressKnown, CONFIRMED));
 
-            var reply = (WinnerNotified) replies.await(it -> it.key().equals(order.toString()));
+            var reply = (CustomerNotified) replies.await(it -> it.key().equals(order.toString()));
             assertThat(reply.at()).isAfter(addressKnown);
             assertThat(SES.emailsTo(address))
                     .anyMatch(it -> it.subject().contains("a ballot winner"));
         }
+    }
+
+    @Test
+    void a_payment_request_waits_for_its_order_and_states_its_present_deadline(
+            @Autowired InMemoryPaymentDueClient orders) {
+        USERS.send(
+                new CustomerRegistered(
+                        customer, 1, address, "Kim", "en", TestClock.now(), CONFIRMED));
+        orders.answers.put(order, new PaymentDue(State.UNDECIDED, null));
+        OUTCOMES.send(completed(order, true));
+        await().until(() -> lastErrorOfRequest().contains("cannot be paid"));
+
+        orders.answers.put(
+                order, new PaymentDue(State.AWAITS_REQUEST, Instant.parse("2099-06-15T03:00:00Z")));
+        TestClock.RUNNING.advance(Duration.ofSeconds(5));
+
+        await().until(() ->
+                SES.emailsTo(address).stream().anyMatch(it -> it.text().contains("2099")));
+    }
+
+    @Test
+    void a_customer_who_has_paid_is_not_asked_to_although_the_event_is_delayed(
+            @Autowired InMemoryPaymentDueClient orders) {
+        USERS.send(
+                new CustomerRegistered(
+                        customer, 1, address, "Kim", "en", TestClock.now(), CONFIRMED));
+        orders.answers.put(order, new PaymentDue(State.NOT_DUE, null));
+
+        OUTCOMES.send(completed(order, true));
+
+        await().until(() -> lastErrorOfRequest().contains("needs no payment"));
+        assertThat(SES.emailsTo(address)).noneMatch(it -> it.subject().contains("payment"));
+    }
+
+    private String lastErrorOfRequest() {
+        return jdbc.sql(
+                        "select coalesce(max(last_error), '') from email where cause = ? and kind = 'PAYMENT_REQUEST'")
+                .param(order.toString())
+                .query(String.class)
+                .single();
     }
 
     private OrderCompleted completed(OrderId id) {
@@ -1771,7 +1816,8 @@ class NotificationServiceIT {
                 null,
                 won,
                 null,
-                null);
+                null,
+                won);
     }
 
     private OrderCanceled canceled(

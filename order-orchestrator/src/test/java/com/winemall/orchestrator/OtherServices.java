@@ -71,9 +71,6 @@ public final class OtherServices implements AutoCloseable {
     public static final Duration PAYMENT_WINDOW = Duration.ofMinutes(5);
     public static final Duration UNATTENDED_PAYMENT_WINDOW = Duration.ofMinutes(10);
 
-    /// The default of [com.winemall.orchestrator.saga.SagaTimes].
-    public static final Duration BUDGET_AND_MARGIN = Duration.ofSeconds(75);
-
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private final TestClock clock;
@@ -132,6 +129,7 @@ public final class OtherServices implements AutoCloseable {
                 clock.instant(),
                 null,
                 "Asia/Seoul",
+                null,
                 null,
                 null,
                 null);
@@ -240,16 +238,15 @@ public final class OtherServices implements AutoCloseable {
     }
 
     public StockReserved reserved(OrderPlaced order) {
-        return reserved(order, false, clock.instant().plus(PAYMENT_WINDOW).plus(BUDGET_AND_MARGIN));
+        return reserved(order, false);
     }
 
-    public StockReserved reserved(OrderPlaced order, boolean fromBackorder, Instant heldUntil) {
+    public StockReserved reserved(OrderPlaced order, boolean fromBackorder) {
         return new StockReserved(
                 command(order, "check-stock", "forward"),
                 order.orderId(),
                 pricedLines(),
                 fromBackorder,
-                heldUntil,
                 null);
     }
 

@@ -74,6 +74,7 @@ public final class Saga implements AutoCloseable {
                 null,
                 null,
                 terms,
+                null,
                 null);
     }
 

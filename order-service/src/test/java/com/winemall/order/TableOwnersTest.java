@@ -32,7 +32,6 @@ class TableOwnersTest {
                             "customer_order",
                             "payment",
                             "money_entry",
-                            "payment_extension",
                             "order_adjustment",
                             "refund",
                             "dispute",
@@ -118,6 +117,7 @@ class TableOwnersTest {
             Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
     private static final Pattern CREATED =
             Pattern.compile("create (?:table|view) (?:if not exists )?(\\w+)");
+    private static final Pattern DROPPED = Pattern.compile("drop table (\\w+)");
     private static final Pattern READ = Pattern.compile("\\b(?:from|join)\\s+(\\w+)");
     private static final Pattern WRITTEN =
             Pattern.compile("\\b(?:insert into|update|delete from)\\s+(\\w+)");
@@ -160,11 +160,15 @@ class TableOwnersTest {
     @Test
     void every_table_has_an_owner() throws IOException {
         List<String> tables = new ArrayList<>();
+        List<String> dropped = new ArrayList<>();
         try (var files = Files.walk(MIGRATIONS)) {
             for (var file : files.filter(Files::isRegularFile).toList()) {
-                tables.addAll(tables(CREATED, Files.readString(file)).toList());
+                var sql = Files.readString(file);
+                tables.addAll(tables(CREATED, sql).toList());
+                dropped.addAll(tables(DROPPED, sql).toList());
             }
         }
+        tables.removeAll(dropped);
 
         assertThat(tables).contains("sale").allMatch(table -> ownerOf(table).isPresent());
     }

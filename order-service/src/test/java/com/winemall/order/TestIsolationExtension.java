@@ -47,6 +47,7 @@ final class TestIsolationExtension implements BeforeEachCallback {
         var service = SpringExtension.getApplicationContext(context);
         service.getBean(ShortenedTimeouts.class).restore();
         // A stop of the last test must end before this one advances the clock.
+        service.getBean(PollingGateway.class).poll();
         service.getBean(StopTracker.class).refresh();
         var jdbc = service.getBean(JdbcClient.class);
         STATEMENTS.forEach(it -> jdbc.sql(it).update());

@@ -118,8 +118,6 @@ class AddedColumnsIT {
                 lines,
                 WhenOutOfStock.BACKORDER,
                 null,
-                hold,
-                hold,
                 TestClock.now().plus(Duration.ofDays(1)),
                 null);
     }

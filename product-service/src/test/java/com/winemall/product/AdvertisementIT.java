@@ -36,9 +36,6 @@ class AdvertisementIT {
 
     private static final String AD_MANAGER = "ads@winemall.test";
 
-    /// A wine stays sold out while ten minutes pass.
-    private static final Duration HOLD = Duration.ofHours(1);
-
     private final JdbcClient jdbc;
     private final RestTestClient http;
     private final Wines wines;
@@ -186,7 +183,7 @@ class AdvertisementIT {
 
     private OrderId take(ProductId wine, int units) {
         var order = new OrderId(UUID.randomUUID());
-        commands.send(StockCommands.reserve(order, null, HOLD, new OrderLine(wine, units)));
+        commands.send(StockCommands.reserve(order, null, new OrderLine(wine, units)));
         replies.await(reply -> reply instanceof StockReserved it && it.orderId().equals(order));
         return order;
     }

@@ -1,6 +1,5 @@
 package com.winemall.product;
 
-import static com.winemall.product.stock.core.StockCommands.HOLD;
 import static com.winemall.product.stock.core.StockCommands.allot;
 import static com.winemall.product.stock.core.StockCommands.commit;
 import static com.winemall.product.stock.core.StockCommands.earmark;
@@ -37,6 +36,7 @@ import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.product.stock.StockCommandHandler;
+import com.winemall.product.stock.core.StockCommands;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
@@ -296,7 +296,7 @@ class AllotmentIT {
     }
 
     @Test
-    void units_of_expired_holds_return_to_their_sale() {
+    void units_of_released_holds_return_to_their_sale() {
         var wine = wines.add(5);
         commands.send(allot(sale, wine, 5, PRICE, 1));
         orderReplies.await(StockAllotted.class::isInstance);
@@ -304,14 +304,11 @@ class AllotmentIT {
         commands.send(reserve(first, sale, units(wine, 5)));
         replies.await(reply -> reply.orderId().equals(first));
 
-        TestClock.RUNNING.advance(HOLD);
+        commands.send(StockCommands.release(first, units(wine, 5)));
 
         await().untilAsserted(() -> assertThat(stock(wine)).isEqualTo(new Stock(5, 5, 5, 0)));
         assertThat(available(wine)).as("in the shop").isZero();
         assertThat(fact()).isEqualTo(new Fact(true, 5, 5, 0, 0, 0));
-        await().until(() -> stateOf(first).equals("EXPIRED"));
-        assertThat(available(wine)).as("once it is tidied up").isZero();
-        assertThat(stock(wine)).isEqualTo(new Stock(5, 5, 5, 0));
 
         var second = anOrder();
         commands.send(reserve(second, sale, units(wine, 5)));

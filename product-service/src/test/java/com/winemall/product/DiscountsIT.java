@@ -359,8 +359,6 @@ class DiscountsIT {
                         plain.lines(),
                         plain.whenOutOfStock(),
                         null,
-                        plain.holdFor(),
-                        plain.holdForAfterBackorder(),
                         plain.waitUntil(),
                         priceRequest);
         return ((StockReserved) handler.handle(List.of(command)).getFirst().message()).priceTerms();

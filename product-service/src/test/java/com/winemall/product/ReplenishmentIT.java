@@ -59,9 +59,6 @@ class ReplenishmentIT {
 
     private static final Duration PAUSE_WHEN_NOT_CALLED = Duration.ofSeconds(3);
 
-    /// A wine stays sold out during all retries.
-    private static final Duration HOLD = Duration.ofHours(1);
-
     private final SupplierServer supplier;
     private final OpenCircuitSupplierClient openCircuitClient;
     private final JdbcClient jdbc;
@@ -643,7 +640,7 @@ class ReplenishmentIT {
     }
 
     private static ReserveStock reserve(OrderId order, ProductId wine, int units) {
-        return StockCommands.reserve(order, null, HOLD, new OrderLine(wine, units));
+        return StockCommands.reserve(order, null, new OrderLine(wine, units));
     }
 
     private static ReserveStock reserveOrBackorder(OrderId order, ProductId wine, int units) {

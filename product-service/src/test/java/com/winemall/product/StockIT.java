@@ -1,6 +1,5 @@
 package com.winemall.product;
 
-import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -24,11 +23,12 @@ import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.product.stock.OutageHoldKeeper;
 import com.winemall.product.stock.core.StockCommands;
+import com.winemall.starter.jobs.PollingJob;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,16 +38,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
-import org.springframework.transaction.support.TransactionOperations;
 
 @ProductServiceTest
 class StockIT {
-
-    private static final Duration HOLD = Duration.ofMinutes(6);
 
     private final JdbcClient jdbc;
     private final RestTestClient http;
@@ -76,7 +74,7 @@ class StockIT {
         var since = Instant.EPOCH;
         var wine = wines.add(10);
         var order = anOrder();
-        commands.send(reserve(order, HOLD, units(wine, 4)));
+        commands.send(reserve(order, units(wine, 4)));
         replies.await(reply -> reply instanceof StockReserved it && it.orderId().equals(order));
 
         assertThat(audit("changes?since=" + since)).contains(order.toString(), wine.toString());
@@ -121,7 +119,7 @@ class StockIT {
     void the_regular_audit_finds_a_recent_sale_that_was_booked_wrongly() {
         var wine = wines.add(10);
         var order = anOrder();
-        commands.send(reserve(order, HOLD, units(wine, 4)));
+        commands.send(reserve(order, units(wine, 4)));
         commands.send(StockCommands.commit(order, units(wine, 4)));
         replies.await(reply -> reply instanceof StockCommitted it && it.orderId().equals(order));
 
@@ -180,7 +178,7 @@ class StockIT {
         var wine = wines.add(10);
         var order = anOrder();
 
-        commands.send(reserve(order, HOLD, units(wine, 4)));
+        commands.send(reserve(order, units(wine, 4)));
         replies.await(reply -> reply instanceof StockReserved it && it.orderId().equals(order));
         assertThat(stock(wine)).isEqualTo(new Stock(10, 4, 6, 0));
 
@@ -198,14 +196,14 @@ class StockIT {
         var wine = wines.add(10);
         var earlier = anOrder();
         var later = anOrder();
-        commands.send(reserve(earlier, HOLD, units(wine, 4)));
+        commands.send(reserve(earlier, units(wine, 4)));
         replies.await(reply -> reply.orderId().equals(earlier));
 
         jdbc.sql("delete from database_heartbeat").update();
         try {
             // Commands of one order keep their order, so the reply to the second shows that the
             // first was read.
-            commands.send(reserve(later, HOLD, units(wine, 1)));
+            commands.send(reserve(later, units(wine, 1)));
             commands.send(new ReleaseStock(id(later, "release"), later, List.of(units(wine, 1))));
             commands.send(
                     new ReleaseStock(id(earlier, "release"), earlier, List.of(units(wine, 4))));
@@ -229,8 +227,7 @@ class StockIT {
         var wine = wines.add(100);
         var orders = IntStream.range(0, 300).mapToObj(_ -> anOrder()).toList();
 
-        orders.parallelStream()
-                .forEach(order -> commands.send(reserve(order, HOLD, units(wine, 1))));
+        orders.parallelStream().forEach(order -> commands.send(reserve(order, units(wine, 1))));
 
         replies.await(300, reply -> orders.contains(reply.orderId()));
         var received =
@@ -246,7 +243,7 @@ class StockIT {
     void duplicate_commands_have_one_effect_and_the_same_reply() {
         var wine = wines.add(10);
         var order = anOrder();
-        var reserve = reserve(order, HOLD, units(wine, 4));
+        var reserve = reserve(order, units(wine, 4));
 
         for (int i = 0; i < 5; i++) {
             commands.send(reserve.commandId().value(), reserve);
@@ -264,54 +261,32 @@ class StockIT {
 
         commands.send(new ReleaseStock(id(order, "release"), order, List.of(units(wine, 4))));
         replies.await(reply -> reply instanceof StockReleased it && it.orderId().equals(order));
-        commands.send(reserve(order, HOLD, units(wine, 4)));
+        commands.send(reserve(order, units(wine, 4)));
 
         replies.await(reply -> reply instanceof StockRejected it && it.orderId().equals(order));
         assertThat(stock(wine)).isEqualTo(new Stock(10, 0, 10, 0));
     }
 
     @Test
-    void an_expired_hold_returns_its_units() {
-        var wine = wines.add(1);
-        var order = anOrder();
-        commands.send(reserve(order, HOLD, units(wine, 1)));
-        replies.await(reply -> reply.orderId().equals(order));
+    void an_old_hold_is_released_only_if_its_order_is_over(
+            @Autowired InMemoryAbandonedOrderClient orders,
+            @Autowired @Qualifier("lostHoldJob") PollingJob job,
+            @Autowired MeterRegistry meters) {
+        var wine = wines.add(3);
+        var alive = anOrder();
+        var lost = anOrder();
+        commands.send(reserve(alive, units(wine, 1)));
+        commands.send(reserve(lost, units(wine, 2)));
+        replies.await(2, reply -> List.of(alive, lost).contains(reply.orderId()));
+        TestClock.RUNNING.advance(Duration.ofMinutes(16));
+        orders.abandon(lost);
 
-        TestClock.RUNNING.advance(HOLD);
+        job.handleDue(job.batchMax());
 
-        await().untilAsserted(() -> assertThat(stock(wine)).isEqualTo(new Stock(1, 0, 1, 0)));
-        await().until(() ->
-                jdbc.sql("select state from stock_hold where order_id = :id")
-                        .param("id", order.value())
-                        .query(String.class)
-                        .single()
-                        .equals("EXPIRED"));
-    }
-
-    @Test
-    void a_hold_that_ran_out_during_an_outage_is_not_given_to_a_backorder(
-            @Autowired OutageHoldKeeper keeper, @Autowired TransactionOperations transaction) {
-        var wine = wines.add(1);
-        var unpaid = anOrder();
-        var waiting = anOrder();
-        commands.send(reserve(unpaid, HOLD, units(wine, 1)));
-        replies.await(reply -> reply.orderId().equals(unpaid));
-        commands.send(reserveOrBackorder(waiting, units(wine, 1)));
-        replies.await(reply -> reply.orderId().equals(waiting));
-
-        // One transaction hides the expiry from the sweeper, which does not run in an outage.
-        transaction.executeWithoutResult(_ -> {
-            jdbc.sql("update stock_hold set expires_at = :at where order_id = :id")
-                    .param("at", utc(TestClock.now().minusSeconds(10)))
-                    .param("id", unpaid.value())
-                    .update();
-            keeper.keepHoldsAfter(Duration.ofSeconds(60));
-        });
-        TestClock.RUNNING.advance(Duration.ofSeconds(5));
-
-        commands.send(new CommitStock(id(unpaid, "commit"), unpaid, List.of(units(wine, 1))));
-        replies.await(reply -> reply instanceof StockCommitted it && it.orderId().equals(unpaid));
-        assertThat(stock(wine)).isEqualTo(new Stock(0, 0, 0, 1));
+        assertThat(stock(wine)).isEqualTo(new Stock(3, 1, 2, 0));
+        assertThat(meters.get("winemall.stock.holds.overdue").gauge().value()).isOne();
+        commands.send(reserve(lost, units(wine, 2)));
+        replies.await(reply -> reply instanceof StockRejected it && it.orderId().equals(lost));
     }
 
     @Test
@@ -369,7 +344,7 @@ class StockIT {
     void units_that_are_for_sale_again_are_announced_once() {
         var wine = wines.add(3);
         var orders = IntStream.range(0, 3).mapToObj(_ -> anOrder()).toList();
-        orders.forEach(order -> commands.send(reserve(order, HOLD, units(wine, 1))));
+        orders.forEach(order -> commands.send(reserve(order, units(wine, 1))));
         replies.await(3, reply -> orders.contains(reply.orderId()));
 
         orders.forEach(order ->
@@ -378,11 +353,10 @@ class StockIT {
         replies.await(
                 3, reply -> reply instanceof StockReleased it && orders.contains(it.orderId()));
         var again = anOrder();
-        commands.send(reserve(again, HOLD, units(wine, 3)));
+        commands.send(reserve(again, units(wine, 3)));
         replies.await(reply -> reply.orderId().equals(again));
-        TestClock.RUNNING.advance(HOLD);
+        commands.send(StockCommands.release(again, units(wine, 3)));
 
-        // The hold expires without another order for the wine: the sweeper finds it.
         var second = events.await(event -> isOf(wine, event) && event.version() == 4);
         assertThat(second)
                 .isInstanceOfSatisfying(
@@ -420,7 +394,7 @@ class StockIT {
         var wine = wines.add(10);
         var order = anOrder();
 
-        commands.send(reserve(order, HOLD, units(wine, 4)));
+        commands.send(reserve(order, units(wine, 4)));
         replies.await(reply -> reply.orderId().equals(order));
 
         assertThat(
@@ -441,24 +415,6 @@ class StockIT {
                 .forEach(_ -> wines.receive(wine, 5, "truck-2").expectStatus().isOk());
 
         assertThat(stock(wine)).isEqualTo(new Stock(5, 0, 5, 0));
-    }
-
-    @Test
-    void a_duplicate_delivery_returns_the_units_of_an_expired_hold() {
-        var wine = wines.add(0);
-        wines.receive(wine, 1, "truck-7").expectStatus().isOk();
-        var order = anOrder();
-        commands.send(reserve(order, HOLD, units(wine, 1)));
-        replies.await(reply -> reply.orderId().equals(order));
-        // If the clock were advanced, the sweeper would end the hold before the delivery can.
-        jdbc.sql("update stock_hold set expires_at = :now where order_id = :id")
-                .param("now", utc(TestClock.now()))
-                .param("id", order.value())
-                .update();
-
-        wines.receive(wine, 1, "truck-7").expectStatus().isOk();
-
-        assertThat(stock(wine)).isEqualTo(new Stock(1, 0, 1, 0));
     }
 
     @Test
@@ -490,14 +446,14 @@ class StockIT {
         var wine = wines.add(10);
         var sold = anOrder();
         var order = anOrder();
-        commands.send(reserve(sold, HOLD, units(wine, 1)));
+        commands.send(reserve(sold, units(wine, 1)));
         commands.send(new CommitStock(id(sold, "commit"), sold, List.of(units(wine, 1))));
         replies.await(reply -> reply instanceof StockCommitted it && it.orderId().equals(sold));
         try (var deadLetters = TestTopic.openDeadLetters(Topics.PRODUCT_COMMANDS, "stock")) {
             var release = new ReleaseStock(id(sold, "release"), sold, List.of(units(wine, 1)));
 
             commands.send(release);
-            commands.send(reserve(order, HOLD, units(wine, 1)));
+            commands.send(reserve(order, units(wine, 1)));
 
             replies.await(reply -> reply.orderId().equals(order));
             deadLetters.await(letter -> letter.equals(release));
@@ -569,8 +525,8 @@ class StockIT {
         return new Stock(stock.onHand(), stock.held(), stock.available(), stock.waiting());
     }
 
-    private static ReserveStock reserve(OrderId order, Duration hold, OrderLine... lines) {
-        return StockCommands.reserve(order, null, hold, lines);
+    private static ReserveStock reserve(OrderId order, OrderLine... lines) {
+        return StockCommands.reserve(order, null, lines);
     }
 
     private static ReserveStock reserveOrBackorder(OrderId order, OrderLine line) {

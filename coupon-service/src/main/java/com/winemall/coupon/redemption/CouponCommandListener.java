@@ -35,7 +35,7 @@ class CouponCommandListener implements PollListener<CouponCommand> {
     }
 
     /// After a data loss a coupon may look unused although an order has it, so redemptions get no
-    /// reply. Their sagas retry them, and end as OVERDUE unless the data loss is resolved in time.
+    /// reply. Their sagas retry them until the data loss is resolved.
     @Override
     public List<Outgoing> onPoll(List<Received<CouponCommand>> messages) {
         return handleAll(

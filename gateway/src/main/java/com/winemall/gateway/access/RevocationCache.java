@@ -2,6 +2,7 @@ package com.winemall.gateway.access;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.winemall.gateway.routing.LoginAvailability;
 import com.winemall.gateway.routing.ServiceClient;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
@@ -28,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// The JWT denylist, polled from user-service every second. Known revocations stay in force while
 /// user-service is down. Thread-safe.
 @Component
-public class RevocationCache {
+public class RevocationCache implements LoginAvailability {
 
     private static final Logger log = LoggerFactory.getLogger(RevocationCache.class);
 
@@ -75,6 +76,12 @@ public class RevocationCache {
                         ? revocations.getIfPresent(id)
                         : null;
         return revocation != null && revocation.includes(token.getClaims());
+    }
+
+    /// The polls begin once the gateway takes requests, and need user-service and its database.
+    @Override
+    public boolean isAvailable() {
+        return System.nanoTime() - readAtNanos < OVERLAP.toNanos();
     }
 
     /// Returns the ids of the users who have revoked tokens.

@@ -20,7 +20,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /// Polls order-service for the shop settings every second. It falls back to other services' read
-/// models, so a gateway that starts during an outage still gets the latest version.
+/// models, so a gateway that starts during an outage still gets the latest version. The polls also
+/// tell order-service that customers can reach the shop, without which their deadlines pause.
 @Component
 class PolledSettings implements CurrentSettings, SmartLifecycle {
 
@@ -37,12 +38,14 @@ class PolledSettings implements CurrentSettings, SmartLifecycle {
     private static final Duration FIRST_READ_MAX = Duration.ofSeconds(10);
 
     private final ServiceClient serviceClient;
+    private final LoginAvailability logins;
     private final ShopSettings initial;
     private final AtomicBoolean isFailing = new AtomicBoolean();
     private volatile ShopSettings current;
     private Disposable reading = Disposables.disposed();
 
-    PolledSettings(ServiceClient serviceClient, Environment environment) {
+    PolledSettings(ServiceClient serviceClient, LoginAvailability logins, Environment environment) {
+        this.logins = logins;
         this.serviceClient = serviceClient;
         this.initial = InitialSettings.of(environment);
         this.current = initial;
@@ -69,7 +72,7 @@ class PolledSettings implements CurrentSettings, SmartLifecycle {
 
     /// Returns whether the service responded.
     private Mono<Boolean> readFrom(UpstreamService service) {
-        var path = "/shop-settings?after=" + current.version();
+        var path = "/shop-settings?after=" + current.version() + "&serving=" + logins.isAvailable();
         return serviceClient
                 .get(new Upstream(service, TimeoutProfile.LIVE), path, Map.of())
                 .map(response -> {

@@ -70,7 +70,6 @@ import com.winemall.contracts.product.AllotmentCommand.PromiseAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.contracts.product.EarmarkSwap;
-import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.ProductEvent.AdResumptionRequested;
 import com.winemall.contracts.product.ProductEvent.AdSuspensionRequested;
@@ -94,8 +93,7 @@ import com.winemall.contracts.reply.CouponReply.CouponChecked;
 import com.winemall.contracts.reply.CouponReply.CouponRedeemed;
 import com.winemall.contracts.reply.CouponReply.CouponRejected;
 import com.winemall.contracts.reply.CouponReply.CouponReturned;
-import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
-import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
+import com.winemall.contracts.reply.CustomerNotified;
 import com.winemall.contracts.reply.ShortageChanged;
 import com.winemall.contracts.reply.StockReply.HoldAdjusted;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
@@ -106,7 +104,6 @@ import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
 import com.winemall.contracts.reply.StockReply.StockSoldAtPos;
-import com.winemall.contracts.reply.WinnerNotified;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.AccountState;
@@ -154,7 +151,6 @@ final class Samples {
     static final CommandId ADJUST_HOLD = command("adjust-hold/6");
     static final CommandId ALLOTMENT = new CommandId(SALE + "/allotment");
     static final CommandId EARMARK = new CommandId(SALE + "/earmark/1");
-    static final CommandId EXTENSION = new CommandId(ORDER + "/extension/1");
 
     private static final String MARGAUX_NAME = "샤또 마고 2015";
     private static final Instant AT = Instant.parse("2026-01-02T03:04:05.006007Z");
@@ -235,7 +231,8 @@ final class Samples {
                         "Asia/Seoul",
                         true,
                         null,
-                        null));
+                        null,
+                        true));
         add(
                 Topics.ORDER_EVENTS,
                 "bare",
@@ -254,6 +251,7 @@ final class Samples {
                         AT,
                         null,
                         "Asia/Seoul",
+                        null,
                         null,
                         null,
                         null));
@@ -277,9 +275,10 @@ final class Samples {
                         "Asia/Seoul",
                         null,
                         null,
+                        null,
                         null));
         add(Topics.ORDER_EVENTS, new OrderEvent.PaymentPageOpened(ORDER, 3, AT, LATER));
-        add(Topics.ORDER_EVENTS, new PaymentExtended(ORDER, 3, AT, LATER));
+        add(Topics.ORDER_EVENTS, new PaymentExtended(ORDER, 3, AT));
         add(Topics.ORDER_EVENTS, new PaymentAuthorized(ORDER, 4, AT));
         add(
                 Topics.ORDER_EVENTS,
@@ -703,7 +702,8 @@ final class Samples {
                         null,
                         null,
                         null,
-                        null));
+                        null,
+                        true));
         add(
                 Topics.ORDER_OUTCOMES,
                 "bare",
@@ -718,6 +718,7 @@ final class Samples {
                         989_000,
                         true,
                         LATER,
+                        null,
                         null,
                         null,
                         null,
@@ -797,7 +798,7 @@ final class Samples {
                 new SaleNotice.BallotListed(SALE, CUSTOMER, 0, "12월 배정", "c4", LATER, "a.b.c", AT));
         add(
                 Topics.ORDER_REPLIES,
-                new WinnerNotified(new CommandId(ORDER + "/notified"), ORDER, AT));
+                new CustomerNotified(new CommandId(ORDER + "/notified"), ORDER, AT));
         add(
                 Topics.ORDER_NOTICES,
                 new BallotLost(SALE, CUSTOMER, 0, "12월 배정", LATER, false, AT, null));
@@ -826,8 +827,6 @@ final class Samples {
                 Topics.ORDER_REPLIES,
                 "target-release",
                 new AllotmentReturned(ALLOTMENT, SALE, 38, 138));
-        add(Topics.ORDER_REPLIES, new HoldExtended(EXTENSION, ORDER, LATER));
-        add(Topics.ORDER_REPLIES, new HoldNotExtended(EXTENSION, ORDER));
     }
 
     private static OrderPaid paid(Purchase purchase) {
@@ -844,8 +843,6 @@ final class Samples {
                         LINES,
                         WhenOutOfStock.BACKORDER,
                         SALE,
-                        Duration.ofSeconds(390),
-                        Duration.ofMinutes(31),
                         LATER,
                         null));
         add(
@@ -858,8 +855,6 @@ final class Samples {
                         LINES,
                         WhenOutOfStock.CANCEL,
                         null,
-                        Duration.ofSeconds(390),
-                        Duration.ofMinutes(31),
                         LATER,
                         null));
         add(Topics.PRODUCT_COMMANDS, new CommitStock(COMMIT_STOCK, ORDER, LINES));
@@ -913,11 +908,10 @@ final class Samples {
         add(Topics.PRODUCT_COMMANDS, new PromiseAllotment(ALLOTMENT, SALE, 18, AT));
         add(Topics.PRODUCT_COMMANDS, new ReduceAllotment(ALLOTMENT, SALE, 12, 2, "Dropped"));
         add(Topics.PRODUCT_COMMANDS, "bare", new ReduceAllotment(ALLOTMENT, SALE, 12, 0, null));
-        add(Topics.PRODUCT_COMMANDS, new ExtendHold(EXTENSION, ORDER, LINES, LATER, false));
 
         add(
                 Topics.ORCHESTRATOR_REPLIES,
-                new StockReserved(CHECK_STOCK, ORDER, PRICED_LINES, true, LATER, null));
+                new StockReserved(CHECK_STOCK, ORDER, PRICED_LINES, true, null));
         add(
                 Topics.ORCHESTRATOR_REPLIES,
                 new StockRejected(
@@ -1148,6 +1142,7 @@ final class Samples {
                         SALE,
                         true,
                         null,
+                        null,
                         null));
         add(
                 Topics.ORDER_EVENTS,
@@ -1202,10 +1197,7 @@ final class Samples {
                         AT,
                         AT,
                         true));
-        add(
-                Topics.PRODUCT_COMMANDS,
-                "granted",
-                new ExtendHold(EXTENSION, ORDER, LINES, LATER, true));
+
         add(
                 Topics.ORDER_EVENTS,
                 "replacement",
@@ -1253,7 +1245,8 @@ final class Samples {
                         AT,
                         List.of(),
                         0,
-                        null));
+                        null,
+                        true));
         add(
                 Topics.ORDER_EVENTS,
                 "paid",
@@ -1269,6 +1262,7 @@ final class Samples {
                         AT,
                         List.of(),
                         0,
+                        null,
                         null));
         var savings = List.of(new NamedSaving(LocalizedText.of("Any three"), 30_000));
         add(
@@ -1286,7 +1280,8 @@ final class Samples {
                         AT,
                         PRICED_LINES,
                         50_000,
-                        savings));
+                        savings,
+                        null));
         add(
                 Topics.ORDER_EVENTS,
                 "discounted",
@@ -1435,7 +1430,8 @@ final class Samples {
                         "UTC",
                         null,
                         priceRequest,
-                        terms));
+                        terms,
+                        null));
         add(
                 Topics.PRODUCT_COMMANDS,
                 "discounted",
@@ -1446,14 +1442,12 @@ final class Samples {
                         LINES,
                         WhenOutOfStock.CANCEL,
                         null,
-                        minutes,
-                        minutes,
                         AT,
                         priceRequest));
         add(
                 Topics.ORCHESTRATOR_REPLIES,
                 "discounted",
-                new StockReserved(CHECK_STOCK, ORDER, priced, false, AT, terms));
+                new StockReserved(CHECK_STOCK, ORDER, priced, false, terms));
         add(
                 Topics.COUPON_COMMANDS,
                 "discounted",
@@ -1500,7 +1494,8 @@ final class Samples {
                         null,
                         null,
                         terms.withPromoCode(new PromoCodeTerms(10, null, WineSelection.ALL, false)),
-                        List.of(MARGAUX)));
+                        List.of(MARGAUX),
+                        null));
     }
 
     private void coupons() {

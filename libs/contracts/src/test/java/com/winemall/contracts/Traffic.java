@@ -18,18 +18,16 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.product.AllotmentCommand;
 import com.winemall.contracts.product.ProductCommand;
-import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.RequestReplenishment;
 import com.winemall.contracts.product.StockCommand;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.reply.CouponReply;
-import com.winemall.contracts.reply.ExtensionReply;
+import com.winemall.contracts.reply.CustomerNotified;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.ShortageChanged;
 import com.winemall.contracts.reply.StockReply;
-import com.winemall.contracts.reply.WinnerNotified;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.LinkRequest;
@@ -150,15 +148,14 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     "product-service",
                                     "Replies to the commands.",
                                     AllotmentReply.class,
-                                    ExtensionReply.class,
                                     ShortageChanged.class),
                             sends(
                                     "notification-service",
-                                    "Starts the payment window of a ballot's winner.",
-                                    WinnerNotified.class),
+                                    "Starts the payment window of a customer who learns of the order by email.",
+                                    CustomerNotified.class),
                             receives(
                                     "order-service",
-                                    "Opens the sale or reports the missing stock, and settles the allotment at the end. Extends payment deadlines.",
+                                    "Opens the sale or reports the missing stock, and settles the allotment at the end. Starts payment windows.",
                                     OrderReply.class)),
                     on(
                             Topics.PRODUCT_COMMANDS,
@@ -169,9 +166,8 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     StockCommand.class),
                             sends(
                                     "order-service",
-                                    "Reserves and returns the stock of a sale, and extends the hold of an order.",
-                                    AllotmentCommand.class,
-                                    ExtendHold.class),
+                                    "Reserves and returns the stock of a sale.",
+                                    AllotmentCommand.class),
                             receives(
                                     "product-service",
                                     "Executes the commands.",

@@ -149,13 +149,16 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
     /// @param code the pick-up code, if any
     /// @param newAccount the new bank account, if it changed. It overrides the settings, whose read
     ///   model in this service may be stale
+    /// @param afterOutage true if the deadline has moved because the shop could not take payments,
+    ///   and otherwise absent
     record PaymentRequestRevised(
             OrderId orderId,
             PaymentMethod method,
             @Nullable Amount amount,
             @Nullable Instant paymentDueAt,
             @Nullable String code,
-            @Nullable TransferAccount newAccount)
+            @Nullable TransferAccount newAccount,
+            @Nullable Boolean afterOutage)
             implements OrderEmail, RequestToPay {
 
         @Override

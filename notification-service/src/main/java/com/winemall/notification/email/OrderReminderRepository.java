@@ -120,7 +120,8 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                 .update();
     }
 
-    /// Holds back the unsent payment requests while their customers are on the provider's page.
+    /// Holds back the unsent payment requests while their customers are on the provider's page. One
+    /// that starts the payment window cannot wait, or a visitor could keep that from starting.
     public void postponePaymentRequests(List<PaymentPageOpened> payments) {
         if (payments.isEmpty()) {
             return;
@@ -132,7 +133,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                         from unnest(:orders::text[], :times::timestamptz[]) as paying (order_id, until)
                         where cause = paying.order_id and kind in (%s)
                           and status in ('WAITING_FOR_ADDRESS', 'PENDING')
-                          and due_at < paying.until
+                          and due_at < paying.until and not awaited
                         """
                                 .formatted(PAYMENT_REQUEST_KINDS))
                 .param("orders", texts(payments, PaymentPageOpened::orderId))

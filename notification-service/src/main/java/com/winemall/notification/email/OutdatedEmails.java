@@ -20,7 +20,7 @@ public final class OutdatedEmails {
             "'ORDER_PAID', 'ORDER_CANCELED', 'ORDER_TIMED_OUT', 'OUT_OF_STOCK'";
 
     /// The kinds about orders that are checked before they are sent, as an SQL list.
-    /// `PAYMENT_REQUEST` is checked too, unless it announces a ballot win.
+    /// `PAYMENT_REQUEST` is checked too, unless it starts the payment window.
     /// [OrderReminderRepository] cancels the other payment requests.
     public static final String CHECKED_KINDS =
             WHERE_IT_IS + ", 'ADDRESS_CHANGED', 'WAIT_STARTED', " + HOW_TO_PAY;

@@ -245,7 +245,8 @@ final class OrderEmailFactory {
                 request.amount() > 0 ? new Amount(request.amount()) : null,
                 request.paymentDueAt(),
                 request.code(),
-                request.newAccount());
+                request.newAccount(),
+                request.afterOutage());
     }
 
     /// The amount that pays the order needs no email of its own, because the contract confirms it.

@@ -39,7 +39,7 @@ class OrderOutcomeHandler {
 
     private final EmailRepository emails;
     private final OrderReminderRepository reminders;
-    private final WinnerEmailReportJob winners;
+    private final PaymentRequestReportJob reports;
     private final EmailQueryRepository queries;
     private final RestockNoticeService notices;
     private final CurrentSettings currentSettings;
@@ -48,14 +48,14 @@ class OrderOutcomeHandler {
     OrderOutcomeHandler(
             EmailRepository emails,
             OrderReminderRepository reminders,
-            WinnerEmailReportJob winners,
+            PaymentRequestReportJob reports,
             EmailQueryRepository queries,
             RestockNoticeService notices,
             CurrentSettings currentSettings,
             Clock clock) {
         this.emails = emails;
         this.reminders = reminders;
-        this.winners = winners;
+        this.reports = reports;
         this.queries = queries;
         this.notices = notices;
         this.currentSettings = currentSettings;
@@ -67,6 +67,7 @@ class OrderOutcomeHandler {
         List<Email> toEnqueue = new ArrayList<>();
         Map<EmailId, OrderCanceled> outOfStock = new HashMap<>();
         Map<EmailId, OrderId> paymentRequests = new HashMap<>();
+        Set<EmailId> awaited = new HashSet<>();
         Set<String> settled = new HashSet<>();
         for (var outcome : outcomes) {
             var content = OutcomeEmailFactory.contentOf(outcome, deadlines.get(outcome.orderId()));
@@ -77,6 +78,9 @@ class OrderOutcomeHandler {
             toEnqueue.add(email);
             if (outcome instanceof OrderCompleted completed) {
                 paymentRequests.put(email.id(), completed.orderId());
+                if (completed.unattended() != null) {
+                    awaited.add(email.id());
+                }
                 reminder(completed).ifPresent(toEnqueue::add);
             } else if (outcome instanceof OrderCanceled canceled
                     && content instanceof OrderEmail.OutOfStock) {
@@ -88,7 +92,8 @@ class OrderOutcomeHandler {
             }
         }
         var written = emails.enqueue(toEnqueue);
-        winners.track(toEnqueue.stream().filter(it -> written.contains(it.id())).toList());
+        awaited.retainAll(written);
+        reports.track(awaited);
         outOfStock.keySet().retainAll(written);
         paymentRequests.keySet().retainAll(written);
         // The order of these calls avoids a deadlock: restocks also lock products before

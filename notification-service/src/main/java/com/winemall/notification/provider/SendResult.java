@@ -19,6 +19,9 @@ public sealed interface SendResult {
     /// Not sent, because the recipient's address does not exist. Later emails to it are suppressed.
     record Bounced(String reason) implements SendResult {}
 
+    /// Not sent, because the email is no longer true.
+    record Obsolete(String reason) implements SendResult {}
+
     /// The request was sent, and no response came: the provider may have sent it.
     record InDoubt(String reason) implements SendResult {}
 }

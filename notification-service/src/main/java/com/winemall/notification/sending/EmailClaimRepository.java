@@ -482,6 +482,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                 case SendResult.Sent _ -> EmailStatus.SENT;
                 case SendResult.Postponed _, SendResult.Held _ -> EmailStatus.PENDING;
                 case SendResult.Failed _, SendResult.Bounced _ -> EmailStatus.FAILED;
+                case SendResult.Obsolete _ -> EmailStatus.WITHDRAWN;
                 case SendResult.InDoubt _ -> EmailStatus.IN_DOUBT;
             };
         }
@@ -497,6 +498,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                 case SendResult.Held(var reason) -> reason;
                 case SendResult.Failed(var reason) -> reason;
                 case SendResult.Bounced(var reason) -> reason;
+                case SendResult.Obsolete(var reason) -> reason;
                 case SendResult.InDoubt(var reason) -> reason;
             };
         }

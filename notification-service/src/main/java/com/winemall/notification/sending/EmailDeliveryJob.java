@@ -6,6 +6,7 @@ import com.winemall.notification.provider.EmailGateway;
 import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.notification.sending.EmailClaimRepository.Attempt;
+import com.winemall.notification.sending.RequestToPayChecker.Verdict;
 import com.winemall.starter.database.commit.GroupCommit;
 import com.winemall.starter.jobs.LeasedJob;
 import java.time.Clock;
@@ -46,6 +47,7 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
     private static final Duration TICK = Duration.ofMillis(100);
 
     private final EmailClaimRepository emails;
+    private final RequestToPayChecker requestsToPay;
     private final EmailRenderer renderer;
     private final List<AttachmentClient> attachmentClients;
     private final EmailGateway gateway;
@@ -58,6 +60,7 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
 
     EmailDeliveryJob(
             EmailClaimRepository emails,
+            RequestToPayChecker requestsToPay,
             EmailRenderer renderer,
             List<AttachmentClient> attachmentClients,
             EmailGateway gateway,
@@ -70,6 +73,7 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
             Backoff backoff) {
         super("emails", REQUESTS_MAX, settings.lease(), clock);
         this.emails = emails;
+        this.requestsToPay = requestsToPay;
         this.renderer = renderer;
         this.attachmentClients = attachmentClients;
         this.gateway = gateway;
@@ -159,6 +163,13 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
             Thread.currentThread().interrupt();
             return;
         }
+        switch (requestsToPay.check(email)) {
+            case Verdict.Send(var checked) -> renderAndSend(checked);
+            case Verdict.Skip(var result) -> finish(email, null, result);
+        }
+    }
+
+    private void renderAndSend(ClaimedEmail email) {
         var rendered = render(email);
         if (rendered == null) {
             finish(email, null, new SendResult.Failed("could not be rendered"));
@@ -221,6 +232,8 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
                     logged(email, Level.ERROR).addKeyValue("reason", reason).log("email failed");
             case SendResult.Bounced(var reason) ->
                     logged(email, Level.WARN).addKeyValue("reason", reason).log("email bounced");
+            case SendResult.Obsolete(var reason) ->
+                    logged(email, Level.INFO).addKeyValue("reason", reason).log("email withdrawn");
             case SendResult.InDoubt(var reason) ->
                     logged(email, Level.WARN)
                             .addKeyValue("reason", reason)
@@ -246,7 +259,8 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
         if (!(result instanceof SendResult.Postponed(var reason))) {
             return new Attempt(email, subject, text, result, Duration.ZERO);
         }
-        if (email.attempts() >= backoff.attemptsMax()) {
+        // A request to pay ends with its order, which may be waiting for it.
+        if (email.attempts() >= backoff.attemptsMax() && !requestsToPay.concerns(email)) {
             var failed =
                     new SendResult.Failed(
                             "failed after %d attempts: %s".formatted(email.attempts(), reason));

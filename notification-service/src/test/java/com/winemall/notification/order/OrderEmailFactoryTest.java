@@ -108,6 +108,7 @@ class OrderEmailFactoryTest {
                         null,
                         null,
                         null,
+                        null,
                         null);
 
         assertThat(OutcomeEmailFactory.contentOf(completed, null))
@@ -183,6 +184,7 @@ class OrderEmailFactoryTest {
                         180_000,
                         true,
                         NOW,
+                        null,
                         null,
                         null,
                         null,

@@ -836,6 +836,7 @@ class RestockServiceIT {
                         now,
                         List.of(),
                         0,
+                        null,
                         null));
 
         await().until(() -> emails(jane, "PAYMENT_REMINDER") == 2);
@@ -877,7 +878,7 @@ class RestockServiceIT {
         OUTCOMES.send(completed(order, dueAt, true));
         await().until(() -> emails(jane, "PAYMENT_REMINDER") == 1);
 
-        ORDERS.send(new PaymentExtended(order, 3, later, later.plusSeconds(60)));
+        ORDERS.send(new PaymentExtended(order, 3, later));
 
         await().untilAsserted(() ->
                 assertThat(
@@ -1069,6 +1070,7 @@ class RestockServiceIT {
                 dueAt,
                 null,
                 sale,
+                null,
                 null,
                 null,
                 null);

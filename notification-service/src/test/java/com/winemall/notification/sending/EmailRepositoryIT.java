@@ -469,8 +469,7 @@ class EmailRepositoryIT {
         database.write(List.of(reminder));
 
         var later = deadline.plus(Duration.ofHours(1));
-        database.reminders.extendPayments(
-                List.of(new PaymentExtended(SomeEmails.ORDER, 2, later, later)));
+        database.reminders.extendPayments(List.of(new PaymentExtended(SomeEmails.ORDER, 2, later)));
         insert(customer);
         database.recipients.release(Set.of(customer));
 

@@ -304,6 +304,7 @@ class OutdatedEmailsIT {
                         new Amount(version),
                         SomeEmails.DUE,
                         null,
+                        null,
                         null));
     }
 

@@ -50,6 +50,7 @@ final class TestSender implements AutoCloseable {
         emailDeliveryJob =
                 new EmailDeliveryJob(
                         emails,
+                        new RequestToPayChecker(new InMemoryPaymentDueClient(database.jdbc)),
                         renderer,
                         List.of(),
                         gateway,

@@ -142,10 +142,10 @@ class OfflinePaymentEmailsTest {
         var account = new TransferAccount("Woori", "111-222", "Cellar Ltd");
         var moved =
                 new OrderEmail.PaymentRequestRevised(
-                        ORDER, PaymentMethod.TRANSFER, TOTAL, DUE, null, account);
+                        ORDER, PaymentMethod.TRANSFER, TOTAL, DUE, null, account, null);
         var moreExpensive =
                 new OrderEmail.PaymentRequestRevised(
-                        ORDER, PaymentMethod.TRANSFER, TOTAL, DUE, null, null);
+                        ORDER, PaymentMethod.TRANSFER, TOTAL, DUE, null, null, null);
 
         for (var language : Languages.all()) {
             assertThat(RENDERER.preview(moved, language).text())
@@ -168,19 +168,32 @@ class OfflinePaymentEmailsTest {
                                         TOTAL,
                                         null,
                                         "012345",
+                                        null,
                                         null)))
                 .contains("Pick-up code: 012345")
                 .doesNotContain("987-654", "Pay by");
         assertThat(
                         inEnglish(
                                 new OrderEmail.PaymentRequestRevised(
-                                        ORDER, PaymentMethod.PROVIDER, TOTAL, DUE, null, null)))
+                                        ORDER,
+                                        PaymentMethod.PROVIDER,
+                                        TOTAL,
+                                        DUE,
+                                        null,
+                                        null,
+                                        null)))
                 .contains("pay on your order page")
                 .doesNotContain("987-654");
         assertThat(
                         inEnglish(
                                 new OrderEmail.PaymentRequestRevised(
-                                        ORDER, PaymentMethod.TRANSFER, null, null, null, null)))
+                                        ORDER,
+                                        PaymentMethod.TRANSFER,
+                                        null,
+                                        null,
+                                        null,
+                                        null,
+                                        null)))
                 .contains("No further payment is due")
                 .doesNotContain("987-654", "Amount due:");
     }

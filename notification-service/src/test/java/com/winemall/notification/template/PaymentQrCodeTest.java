@@ -108,7 +108,7 @@ class PaymentQrCodeTest {
         var account = new TransferAccount("Die Bank", "DE89 3704 0044 0532 0130 00", "Keller");
         var moved =
                 new OrderEmail.PaymentRequestRevised(
-                        ORDER, PaymentMethod.TRANSFER, TOTAL, DUE, null, account);
+                        ORDER, PaymentMethod.TRANSFER, TOTAL, DUE, null, account, null);
 
         assertThat(scan(write(moved, Language.ENGLISH)))
                 .containsSequence("Keller", "DE89370400440532013000", "EUR90.50");
@@ -120,9 +120,9 @@ class PaymentQrCodeTest {
                 List.of(
                         new OrderEmail.OfflinePaymentReminder(ORDER, false, DUE, "012345", null),
                         new OrderEmail.PaymentRequestRevised(
-                                ORDER, PaymentMethod.AT_PICKUP, TOTAL, DUE, "012345", null),
+                                ORDER, PaymentMethod.AT_PICKUP, TOTAL, DUE, "012345", null, null),
                         new OrderEmail.PaymentRequestRevised(
-                                ORDER, PaymentMethod.TRANSFER, null, null, null, null));
+                                ORDER, PaymentMethod.TRANSFER, null, null, null, null, null));
 
         for (var content : emails) {
             var email = write(content, Language.ENGLISH);

@@ -267,6 +267,7 @@ class OrderRepair implements Repair {
                             "UTC",
                             null,
                             null,
+                            null,
                             null);
         }
     }
@@ -314,6 +315,7 @@ class OrderRepair implements Repair {
                 order.delivery(),
                 order.zone(),
                 order.won(),
+                null,
                 null,
                 null);
     }

@@ -66,8 +66,7 @@ import org.springframework.stereotype.Component;
 /// (no clock, randomness or I/O), and therefore thread-safe.
 ///
 /// A rejected command triggers compensation of the earlier steps. A command that times out is
-/// retried with exponential backoff while the stock reservation lasts. Compensations are retried
-/// until they succeed.
+/// retried with exponential backoff until it has a reply, and so is a compensation.
 @Component
 public final class Decider {
 
@@ -83,7 +82,7 @@ public final class Decider {
 
     @Autowired
     public Decider(SagaTimes times, ChargeSettings charges) {
-        this(new PlaceOrderSaga(times).definitions(), times, charges);
+        this(PlaceOrderSaga.definitions(), times, charges);
     }
 
     Decider(List<SagaDefinition> definitions, SagaTimes times, ChargeSettings charges) {
@@ -249,7 +248,7 @@ public final class Decider {
             case PaymentExtended extended -> {
                 // The deadline is irrelevant in other states.
                 if (saga.state() == SagaState.ORDER_COMPLETED) {
-                    transition.extend(extended.paymentDueAt(), extended.heldUntil());
+                    transition.awaitPayment(extended.paymentDueAt());
                 }
             }
             case OrderClaimed claimed -> transition.customer(claimed.customerId());
@@ -371,9 +370,7 @@ public final class Decider {
         }
         if (saga.pending() == null) {
             transition.republishOutcome();
-        } else if (transition.isOverdue()) {
-            // The participant may have executed the command, so this step is compensated too.
-            transition.cancelOverdue();
+
         } else {
             transition.resend();
         }

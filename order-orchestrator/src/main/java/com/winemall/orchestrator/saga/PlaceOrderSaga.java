@@ -11,7 +11,6 @@ import com.winemall.contracts.coupon.CouponCommand.DiscountableLine;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
-import com.winemall.contracts.order.QuietHours;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
@@ -28,7 +27,7 @@ import java.util.List;
 import java.util.Objects;
 
 /// Defines the orchestrated saga that places an order: its steps and their compensating
-/// transactions. [Decider] executes the definition. Immutable and thread-safe.
+/// transactions. [Decider] executes the definition.
 ///
 /// Each [Stage] is either a [Step], which sends a command and waits for the reply, or a
 /// [Milestone], which publishes an outcome and waits for the order's next event. The coupon steps
@@ -43,14 +42,10 @@ public final class PlaceOrderSaga {
     private static final Participant PRODUCTS = new Participant("product-service", "stock");
     private static final Participant COUPONS = new Participant("coupon-service", "redemption");
 
-    private final SagaTimes times;
-
-    public PlaceOrderSaga(SagaTimes times) {
-        this.times = times;
-    }
+    private PlaceOrderSaga() {}
 
     /// Returns every definition version that a stored saga may use. New sagas use the last one.
-    public List<SagaDefinition> definitions() {
+    public static List<SagaDefinition> definitions() {
         var canceled = new Milestone(SagaState.ORDER_CANCELED, PlaceOrderSaga::canceled);
         return List.of(new SagaDefinition("place-order", 1, stages(), canceled));
     }
@@ -64,14 +59,14 @@ public final class PlaceOrderSaga {
     /// Stock comes first because it can sell out. The coupon follows because its discount depends
     /// on the reserved prices. The customer pays after ORDER_COMPLETED. Committing the stock is the
     /// pivot transaction: the payment is captured only after it succeeds.
-    private List<Stage> stages() {
+    private static List<Stage> stages() {
         return List.of(
                 Step.named(CHECK_COUPON, CHECK, COUPONS)
                         .when(saga -> hasCouponAndAllowsBackorder(saga.order()))
                         .sends(PlaceOrderSaga::checkCoupon, SagaState.CHECK_COUPON)
                         .compensatedBy(PlaceOrderSaga::returnCoupon, SagaState.ROLLBACK_COUPON),
                 Step.named(CHECK_STOCK, COMPENSATABLE, PRODUCTS)
-                        .sends(this::reserveStock, SagaState.CHECK_STOCK)
+                        .sends(PlaceOrderSaga::reserveStock, SagaState.CHECK_STOCK)
                         .compensatedBy(PlaceOrderSaga::releaseStock, SagaState.ROLLBACK_STOCK),
                 Step.named(APPLY_COUPON, COMPENSATABLE, COUPONS)
                         .when(Saga::hasCoupon)
@@ -84,7 +79,7 @@ public final class PlaceOrderSaga {
                 new Milestone(SagaState.ORDER_PAID, PlaceOrderSaga::stockCommitted));
     }
 
-    private ReserveStock reserveStock(Saga saga, CommandId id) {
+    private static ReserveStock reserveStock(Saga saga, CommandId id) {
         var order = saga.order();
         return new ReserveStock(
                 id,
@@ -93,10 +88,6 @@ public final class PlaceOrderSaga {
                 order.lines(),
                 order.whenOutOfStock(),
                 order.saleId(),
-                // How long to reserve the stock, now or after a backorder. A long payment window is
-                // extended if it would end at night, so this allows for the longest extension.
-                times.holdFor(QuietHours.longest(order.paymentWindow())),
-                times.holdFor(QuietHours.longest(order.unattendedPaymentWindow())),
                 order.waitUntil(),
                 order.priceRequest());
     }
@@ -172,7 +163,8 @@ public final class PlaceOrderSaga {
                 saga.order().saleId(),
                 wonInBallot,
                 reservation.priceTerms(),
-                reservation.promoCodeEligibleProductIds());
+                reservation.promoCodeEligibleProductIds(),
+                saga.isUnattended() ? true : null);
     }
 
     private static OrderOutcome stockCommitted(Saga saga) {

@@ -139,6 +139,11 @@ public record Saga(
                 || (order.saleId() != null && order.whenOutOfStock() == WhenOutOfStock.BACKORDER);
     }
 
+    /// Whether the customer learns of the order by email.
+    boolean isUnattended() {
+        return wasBackorderedOrWaitlisted() || order.unattended() != null || order.won() != null;
+    }
+
     public Duration paymentWindow() {
         return wasBackorderedOrWaitlisted()
                 ? order.unattendedPaymentWindow()
@@ -173,7 +178,6 @@ public record Saga(
 
     /// The units that product-service holds for the order.
     ///
-    /// @param heldUntil when the hold expires
     /// @param fromBackorder whether the order was backordered
     /// @param priceTerms the automatic discounts and mixed cases that apply; null if there are none
     /// @param promoCodeEligibleProductIds the wines that the redeemed promo code discounts; null
@@ -182,7 +186,6 @@ public record Saga(
     @RecordBuilder
     public record Reservation(
             List<PricedLine> lines,
-            Instant heldUntil,
             boolean fromBackorder,
             @Nullable PriceTerms priceTerms,
             @Nullable List<ProductId> promoCodeEligibleProductIds)
@@ -193,12 +196,7 @@ public record Saga(
         }
 
         static Reservation of(StockReserved reserved, @Nullable PriceTerms priceTerms) {
-            return new Reservation(
-                    reserved.lines(),
-                    reserved.heldUntil(),
-                    reserved.fromBackorder(),
-                    priceTerms,
-                    null);
+            return new Reservation(reserved.lines(), reserved.fromBackorder(), priceTerms, null);
         }
 
         /// Returns the automatic discounts and the savings of the mixed cases, in minor units.

@@ -7,15 +7,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// Saga timeouts and retry backoff. Only `winemall.saga.margin` is configurable.
 ///
-/// @param budget the time budget for all steps, added to the stock hold
-/// @param margin the gap between the payment deadline and the hold's expiry, which allows for clock
-///   skew and for committing the stock
+/// @param margin how long after the payment deadline the saga waits for order-service, before it
+///   counts as stuck and republishes its outcome
 /// @param replyTimeout the initial retry delay, doubled on each attempt (exponential backoff)
 /// @param replyTimeoutMax the maximum retry delay
 /// @param backorderReplyTimeoutMax the maximum retry delay for a backorder
 @ConfigurationProperties("winemall.saga")
 public record SagaTimes(
-        Duration budget,
         Duration margin,
         Duration replyTimeout,
         Duration replyTimeoutMax,
@@ -23,22 +21,13 @@ public record SagaTimes(
 
     @ConstructorBinding
     public SagaTimes(@DefaultValue("15s") Duration margin) {
-        this(
-                Duration.ofMinutes(1),
-                margin,
-                Duration.ofSeconds(5),
-                Duration.ofMinutes(1),
-                Duration.ofMinutes(10));
+        this(margin, Duration.ofSeconds(5), Duration.ofMinutes(1), Duration.ofMinutes(10));
     }
 
-    /// How long product-service has to hold the stock.
-    Duration holdFor(Duration paymentWindow) {
-        return paymentWindow.plus(budget).plus(margin);
-    }
-
-    /// The longest time between the payment deadline of a completed order and its [Saga#dueAt].
+    /// The longest time until the [Saga#dueAt] of a completed order whose payment deadline has
+    /// passed.
     public Duration publishedAfterDeadlineMax() {
-        return holdFor(Duration.ZERO).plus(margin);
+        return margin.plus(replyTimeoutMax);
     }
 
     /// After this time without a reply, a backorder counts as stuck.

@@ -132,11 +132,7 @@ final class Transition {
 
     void completed(SagaReply reply) {
         var step = recordReply(reply, Direction.FORWARD);
-        if (isOverdue()) {
-            cancelOverdue();
-        } else {
-            enter(definition.after(step, saga(0)));
-        }
+        enter(definition.after(step, saga(0)));
     }
 
     void rejected(
@@ -188,25 +184,6 @@ final class Transition {
                         backorder.waitUntil()));
     }
 
-    /// Whether the customer would have too little time to pay.
-    boolean isOverdue() {
-        var latest = latestCompletion();
-        return latest != null && now.isAfter(latest);
-    }
-
-    /// Returns the last moment at which the order can be completed and still leave the customer
-    /// half of the payment window. Returns null if there is no such limit: before the stock is
-    /// held, once the customer has a deadline, and during compensation.
-    private @Nullable Instant latestCompletion() {
-        if (reservation == null || paymentDueAt != null || cancellation != null) {
-            return null;
-        }
-        return reservation
-                .heldUntil()
-                .minus(times.margin())
-                .minus(saga(0).paymentWindow().dividedBy(2));
-    }
-
     // Forward.
 
     void continueAfter(SagaState milestone) {
@@ -230,14 +207,7 @@ final class Transition {
         pending = null;
         dueAt = null;
         if (state == SagaState.ORDER_COMPLETED) {
-            var heldUntil = Objects.requireNonNull(reservation).heldUntil();
-            paymentDueAt = earlier(saga(0).paymentDeadline(now), heldUntil.minus(times.margin()));
-            // With a long payment window, the hold may last hours beyond the deadline. The saga
-            // does not wait that long for order-service.
-            dueAt =
-                    earlier(
-                            publishDeadline(heldUntil),
-                            paymentDueAt.plus(times.publishedAfterDeadlineMax()));
+            awaitPayment(saga(0).paymentDeadline(now));
         }
         if (saga(0).isEnded()) {
             paused = false;
@@ -246,17 +216,10 @@ final class Transition {
         log.add(LogEntry.Kind.OUTCOME);
     }
 
-    /// Applies a payment deadline that order-service has extended.
-    void extend(Instant nextPaymentDueAt, Instant heldUntil) {
-        reservation = Objects.requireNonNull(reservation).withHeldUntil(heldUntil);
-        paymentDueAt = nextPaymentDueAt;
-        dueAt = publishDeadline(heldUntil);
-    }
-
-    /// Returns the time by which order-service should have published that the order is paid or has
-    /// timed out.
-    private Instant publishDeadline(Instant heldUntil) {
-        return heldUntil.plus(times.margin());
+    /// Waits for order-service, which alone ends an unpaid order and may extend its deadline.
+    void awaitPayment(Instant deadline) {
+        paymentDueAt = deadline;
+        dueAt = deadline.plus(times.margin());
     }
 
     void publishOutcome() {
@@ -277,11 +240,6 @@ final class Transition {
     }
 
     // Compensation.
-
-    void cancelOverdue() {
-        log.add(LogEntry.Kind.OVERDUE);
-        cancel(CancelReason.OVERDUE);
-    }
 
     void cancel(CancelReason reason) {
         cancel(Cancellation.of(reason, now));
@@ -344,10 +302,7 @@ final class Transition {
         var command = last.withAttempts(last.attempts() + 1);
         pending = command;
         dueAt = now.plus(times.replyTimeout(command.attempts(), state == SagaState.AWAIT_STOCK));
-        var latest = latestCompletion();
-        if (latest != null) {
-            dueAt = earlier(dueAt, latest.plusMillis(1));
-        }
+
         var step = definition.step(command.step());
         messages.add(saga -> step.message(saga, command.direction()));
         log.add(command);
@@ -366,10 +321,6 @@ final class Transition {
 
     void orderVersion(long version) {
         orderVersion = version;
-    }
-
-    private static Instant earlier(Instant one, Instant other) {
-        return one.isBefore(other) ? one : other;
     }
 
     /// Returns the saga in its present state. The version is 0 where only the state is read.

@@ -84,9 +84,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DeciderTest {
 
-    private static final Duration HOLD = TIMES.holdFor(PAYMENT_WINDOW);
-    private static final Instant HELD_UNTIL = NOON.plus(HOLD);
-
     private final Decider decider = new Decider(TIMES, new ChargeSettings(100));
 
     private Instant now = NOON;
@@ -109,8 +106,6 @@ class DeciderTest {
                                 order.lines(),
                                 order.whenOutOfStock(),
                                 null,
-                                HOLD,
-                                TIMES.holdFor(order.unattendedPaymentWindow()),
                                 order.waitUntil(),
                                 null));
         assertThat(kinds(decision)).containsExactly(LogEntry.Kind.PLACED, LogEntry.Kind.COMMAND);
@@ -146,7 +141,7 @@ class DeciderTest {
     void reserved_stock_completes_an_order_without_a_coupon() {
         var order = anOrder();
 
-        var decision = reply(started(order), reserved(order, HELD_UNTIL));
+        var decision = reply(started(order), reserved(order));
 
         assertThat(decision.saga().state()).isEqualTo(SagaState.ORDER_COMPLETED);
         assertThat(decision.messages())
@@ -168,6 +163,7 @@ class DeciderTest {
                                 null,
                                 null,
                                 null,
+                                null,
                                 null));
     }
 
@@ -175,7 +171,7 @@ class DeciderTest {
     void the_coupon_is_redeemed_for_the_subtotal() {
         var order = anOrderWithCoupon();
 
-        var decision = reply(started(order), reserved(order, HELD_UNTIL));
+        var decision = reply(started(order), reserved(order));
 
         assertThat(decision.saga().state()).isEqualTo(SagaState.APPLY_COUPON);
         assertThat(decision.messages())
@@ -227,7 +223,7 @@ class DeciderTest {
     void delivery_is_free_from_a_subtotal_on(Long freeFrom, long total) {
         var order = sent(anOrder(), freeFrom);
 
-        var decision = reply(started(order), reserved(order, HELD_UNTIL));
+        var decision = reply(started(order), reserved(order));
 
         assertThat(outcome(decision, OrderCompleted.class).total()).isEqualTo(total);
         assertThat(outcome(decision, OrderCompleted.class).subtotal()).isEqualTo(60_000);
@@ -253,7 +249,6 @@ class DeciderTest {
                                 order.orderId(),
                                 List.of(twoCases),
                                 false,
-                                HELD_UNTIL,
                                 null));
 
         assertThat(outcome(decision, OrderCompleted.class).total()).isEqualTo(69_000);
@@ -279,18 +274,6 @@ class DeciderTest {
 
         assertThat(outcome(decision, OrderCompleted.class).total()).isEqualTo(total);
         assertThat(outcome(decision, OrderCompleted.class).discount()).isEqualTo(60_000 - total);
-    }
-
-    @Test
-    void the_deadline_leaves_a_margin_before_the_hold_ends() {
-        var order = anOrder();
-        var slow = started(order);
-        now = NOON.plusSeconds(90);
-
-        var decision = reply(slow, reserved(order, HELD_UNTIL));
-
-        assertThat(outcome(decision, OrderCompleted.class).paymentDueAt())
-                .isEqualTo(HELD_UNTIL.minus(TIMES.margin()));
     }
 
     @Test
@@ -346,13 +329,11 @@ class DeciderTest {
         var waiting = reply(started(order), awaited(order, 1)).saga();
         now = NOON.plus(Duration.ofHours(3));
 
-        var decision =
-                reply(
-                        waiting,
-                        served(order, now.plus(TIMES.holdFor(order.unattendedPaymentWindow()))));
+        var decision = reply(waiting, served(order));
 
         var completed = outcome(decision, OrderCompleted.class);
         assertThat(completed.reservedAfterWait()).isTrue();
+        assertThat(completed.unattended()).isTrue();
         assertThat(completed.paymentDueAt()).isEqualTo(now.plus(order.unattendedPaymentWindow()));
     }
 
@@ -360,29 +341,27 @@ class DeciderTest {
     void an_order_from_the_waitlist_of_a_sale_gets_the_unattended_payment_window() {
         var order = anOrderFromTheLineOfASale();
 
-        var decision =
-                reply(
-                        started(order),
-                        reserved(order, now.plus(TIMES.holdFor(order.unattendedPaymentWindow()))));
+        var decision = reply(started(order), reserved(order));
 
         var completed = outcome(decision, OrderCompleted.class);
         assertThat(completed.reservedAfterWait()).isTrue();
+        assertThat(completed.unattended()).isTrue();
         assertThat(completed.paymentDueAt()).isEqualTo(now.plus(order.unattendedPaymentWindow()));
     }
 
     @Test
-    void a_long_window_does_not_end_at_night_and_the_stock_is_held_until_then() {
+    void a_long_window_does_not_end_at_night() {
         var order = SagaFixtures.withADayToPay(anOrderThatWaits());
         var start = decider.start(order, NOON);
-        var hold = ((ReserveStock) start.messages().getFirst()).holdForAfterBackorder();
+
         var waiting = reply(start.saga(), awaited(order, 1)).saga();
         now = Instant.parse("2026-03-01T22:05:00+09:00");
 
-        var decision = reply(waiting, served(order, now.plus(hold)));
+        var decision = reply(waiting, served(order));
 
         var morning = Instant.parse("2026-03-03T09:00:00+09:00");
         assertThat(outcome(decision, OrderCompleted.class).paymentDueAt()).isEqualTo(morning);
-        assertThat(decision.saga().dueAt()).isEqualTo(morning.plusSeconds(90));
+        assertThat(decision.saga().dueAt()).isEqualTo(morning.plus(TIMES.margin()));
     }
 
     @Test
@@ -432,7 +411,7 @@ class DeciderTest {
     void an_order_whose_coupon_ran_out_while_it_was_backordered_is_served_at_the_full_price() {
         var order = anOrderThatWaitsWithCoupon();
         var waiting = reply(reply(started(order), checked(order)).saga(), awaited(order, 1)).saga();
-        var served = reply(waiting, served(order, HELD_UNTIL)).saga();
+        var served = reply(waiting, served(order)).saga();
         var rejected =
                 new CouponRejected(
                         command(order, "apply-coupon", "forward"),
@@ -454,7 +433,7 @@ class DeciderTest {
     void stock_may_be_reserved_before_the_backorder_position_arrives() {
         var order = anOrderThatWaits();
 
-        var served = reply(started(order), served(order, now.plus(HOLD)));
+        var served = reply(started(order), served(order));
         var late = reply(served.saga(), awaited(order, 1));
 
         assertThat(served.saga().state()).isEqualTo(SagaState.ORDER_COMPLETED);
@@ -799,36 +778,29 @@ class DeciderTest {
     }
 
     @Test
-    void a_step_that_takes_too_long_is_compensated() {
+    void a_step_without_a_reply_is_retried_for_as_long_as_it_takes() {
         var order = anOrderWithCoupon();
         var saga = withCouponRequested(order);
-        while (saga.state() == SagaState.APPLY_COUPON) {
+
+        while (now.isBefore(NOON.plus(Duration.ofDays(1)))) {
             now = saga.dueAt();
             saga = due(saga).saga();
         }
 
-        assertThat(saga.state()).isEqualTo(SagaState.ROLLBACK_STOCK);
-        assertThat(saga.cancellation().reason()).isEqualTo(CancelReason.OVERDUE);
-        assertThat(now)
-                .as("as soon as half of the payment window could not be given any more")
-                .isEqualTo(
-                        HELD_UNTIL
-                                .minus(TIMES.margin())
-                                .minus(PAYMENT_WINDOW.dividedBy(2))
-                                .plusMillis(1));
+        assertThat(saga.state()).isEqualTo(SagaState.APPLY_COUPON);
     }
 
     @Test
-    void a_reply_that_leaves_too_little_time_to_pay_cancels_the_order_as_overdue() {
+    void a_late_reply_leaves_the_whole_payment_window() {
         var order = anOrder();
         var saga = started(order);
-        now = NOON.plus(Duration.ofMinutes(4));
+        now = NOON.plus(Duration.ofHours(4));
 
-        var decision = reply(saga, reserved(order, HELD_UNTIL));
+        var decision = reply(saga, reserved(order));
 
-        assertThat(decision.saga().cancellation().reason()).isEqualTo(CancelReason.OVERDUE);
-        assertThat(only(decision)).isInstanceOf(ReleaseStock.class);
-        assertThat(kinds(decision)).contains(LogEntry.Kind.OVERDUE);
+        assertThat(outcome(decision, OrderCompleted.class))
+                .extracting(OrderCompleted::paymentDueAt, OrderCompleted::unattended)
+                .containsExactly(now.plus(PAYMENT_WINDOW), null);
     }
 
     @Test
@@ -855,22 +827,21 @@ class DeciderTest {
 
         var decision = due(saga);
 
-        assertThat(now).isAfter(HELD_UNTIL);
+        assertThat(now).isEqualTo(NOON.plus(PAYMENT_WINDOW).plus(TIMES.margin()));
         assertThat(only(decision)).isInstanceOf(OrderCompleted.class);
     }
 
     @Test
     void more_time_to_pay_moves_the_deadline_and_the_reminder_of_order_service() {
         var order = anOrder();
-        var later = HELD_UNTIL.plus(PAYMENT_WINDOW);
+        var later = NOON.plus(PAYMENT_WINDOW.multipliedBy(2));
 
         var decision = event(completed(order), extended(order, later));
 
         assertThat(decision.messages()).isEmpty();
         assertThat(decision.saga().paymentDueAt()).isEqualTo(later);
-        assertThat(decision.saga().reservation().heldUntil()).isEqualTo(later.plus(TIMES.margin()));
-        assertThat(decision.saga().dueAt()).isAfter(later.plus(TIMES.margin()));
-        now = HELD_UNTIL.plus(TIMES.margin());
+        assertThat(decision.saga().dueAt()).isEqualTo(later.plus(TIMES.margin()));
+        now = later;
         assertThat(due(decision.saga()).verdict()).isEqualTo(Decision.Verdict.STALE);
     }
 
@@ -879,9 +850,9 @@ class DeciderTest {
     @Test
     void a_duplicate_reply_only_resends_the_resulting_command() {
         var order = anOrderWithCoupon();
-        var first = reply(started(order), reserved(order, HELD_UNTIL));
+        var first = reply(started(order), reserved(order));
 
-        var again = reply(first.saga(), reserved(order, HELD_UNTIL));
+        var again = reply(first.saga(), reserved(order));
 
         assertThat(again.saga()).isEqualTo(first.saga());
         assertThat(again.messages()).isEqualTo(first.messages());
@@ -914,9 +885,9 @@ class DeciderTest {
     @Test
     void a_redelivered_message_resends_the_outcome() {
         var order = anOrder();
-        var completed = reply(started(order), reserved(order, HELD_UNTIL));
+        var completed = reply(started(order), reserved(order));
 
-        var again = reply(completed.saga(), reserved(order, HELD_UNTIL));
+        var again = reply(completed.saga(), reserved(order));
 
         assertThat(again.messages()).isEqualTo(completed.messages());
     }
@@ -1000,7 +971,7 @@ class DeciderTest {
         var order = anOrderWithCoupon();
         var paused = operator(started(order), OperatorAction.PAUSE).saga();
 
-        var afterReply = reply(paused, reserved(order, HELD_UNTIL));
+        var afterReply = reply(paused, reserved(order));
         now = NOON.plusSeconds(30);
         var notDue = due(afterReply.saga());
         var resumed = operator(afterReply.saga(), OperatorAction.RESUME);
@@ -1039,7 +1010,7 @@ class DeciderTest {
         var paused = operator(started(order), OperatorAction.PAUSE).saga();
 
         var backordered = reply(paused, awaited(order, 1)).saga();
-        var served = reply(backordered, served(order, HELD_UNTIL)).saga();
+        var served = reply(backordered, served(order)).saga();
         var resumed = operator(served, OperatorAction.RESUME).saga();
 
         assertThat(backordered.dueAt()).isNull();
@@ -1067,7 +1038,7 @@ class DeciderTest {
 
     @Test
     void a_saga_keeps_its_steps_when_a_newer_definition_has_another_one() {
-        var present = new PlaceOrderSaga(TIMES).definitions().getLast();
+        var present = PlaceOrderSaga.definitions().getLast();
         List<Stage> stages = new ArrayList<>(present.stages());
         stages.add(
                 stages.indexOf(present.step("check-stock")) + 1,
@@ -1077,7 +1048,7 @@ class DeciderTest {
                         present.name(), present.version() + 1, stages, present.canceled());
         var updated = new Decider(List.of(present, newer), TIMES, new ChargeSettings(100));
         var order = anOrder();
-        var stock = new ReplyReceived(reserved(order, now.plus(HOLD)));
+        var stock = new ReplyReceived(reserved(order));
 
         var running = updated.decide(started(order), stock, now).saga();
         var fresh = updated.decide(updated.start(order, now).saga(), stock, now).saga();
@@ -1089,7 +1060,7 @@ class DeciderTest {
 
     @Test
     void the_saga_has_these_steps_in_order() {
-        var steps = new PlaceOrderSaga(TIMES).definitions().getLast().steps();
+        var steps = PlaceOrderSaga.definitions().getLast().steps();
 
         assertThat(steps)
                 .extracting(Step::name, Step::kind, step -> step.participant().group())
@@ -1134,7 +1105,8 @@ class DeciderTest {
         var saga =
                 event(
                                 completed(order),
-                                new PaymentExtended(order.orderId(), 3, HELD_UNTIL, HELD_UNTIL))
+                                new PaymentExtended(
+                                        order.orderId(), 3, NOON.plus(Duration.ofHours(1))))
                         .saga();
 
         var decision = event(saga, authorized(order));
@@ -1160,16 +1132,15 @@ class DeciderTest {
     }
 
     private Saga withCouponRequested(OrderPlaced order) {
-        return reply(started(order), reserved(order, HELD_UNTIL)).saga();
+        return reply(started(order), reserved(order)).saga();
     }
 
     private static PaymentExtended extended(OrderPlaced order, Instant paymentDueAt) {
-        return new PaymentExtended(
-                order.orderId(), 2, paymentDueAt, paymentDueAt.plus(TIMES.margin()));
+        return new PaymentExtended(order.orderId(), 2, paymentDueAt);
     }
 
     private Saga completed(OrderPlaced order) {
-        var saga = reply(started(order), reserved(order, HELD_UNTIL)).saga();
+        var saga = reply(started(order), reserved(order)).saga();
         return saga.state() == SagaState.APPLY_COUPON
                 ? reply(saga, redeemed(order, 5_000)).saga()
                 : saga;
@@ -1215,13 +1186,12 @@ class DeciderTest {
 
     // Messages.
 
-    private static StockReserved served(OrderPlaced order, Instant heldUntil) {
+    private static StockReserved served(OrderPlaced order) {
         return new StockReserved(
                 command(order, "check-stock", "forward"),
                 order.orderId(),
                 List.of(new PricedLine(WINE, LocalizedText.of("Almaviva"), 30_000, 2)),
                 true,
-                heldUntil,
                 null);
     }
 

@@ -1,7 +1,6 @@
 package com.winemall.orchestrator.saga;
 
 import static com.winemall.orchestrator.saga.SagaFixtures.NOON;
-import static com.winemall.orchestrator.saga.SagaFixtures.PAYMENT_WINDOW;
 import static com.winemall.orchestrator.saga.SagaFixtures.TIMES;
 import static com.winemall.orchestrator.saga.SagaFixtures.WINE;
 import static com.winemall.orchestrator.saga.SagaFixtures.anOrder;
@@ -72,9 +71,7 @@ class HoldAdjustmentsTest {
     void a_coupon_that_the_rest_of_the_order_is_too_small_for_is_returned() {
         var withCoupon = SagaFixtures.anOrderWithCoupon();
         var placed = decider.start(withCoupon, NOON).saga();
-        var held =
-                reply(placed, reserved(withCoupon, NOON.plus(TIMES.holdFor(PAYMENT_WINDOW))))
-                        .saga();
+        var held = reply(placed, reserved(withCoupon)).saga();
         var redeemed =
                 new CouponRedeemed(
                         command(withCoupon, "apply-coupon", "forward"),
@@ -141,8 +138,8 @@ class HoldAdjustmentsTest {
 
     private Saga paid() {
         var placed = decider.start(order, NOON).saga();
-        var heldUntil = NOON.plus(TIMES.holdFor(PAYMENT_WINDOW));
-        var completed = reply(placed, reserved(order, heldUntil)).saga();
+
+        var completed = reply(placed, reserved(order)).saga();
         var committing = event(completed, new PaymentAuthorized(order.orderId(), 2, NOON)).saga();
         return reply(
                         committing,

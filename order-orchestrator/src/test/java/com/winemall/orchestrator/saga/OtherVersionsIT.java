@@ -84,6 +84,7 @@ class OtherVersionsIT {
                         "Asia/Seoul",
                         null,
                         null,
+                        null,
                         null);
         orders.put(type, order);
         switch (type) {

@@ -1,6 +1,5 @@
 package com.winemall.orchestrator.saga;
 
-import static com.winemall.orchestrator.OtherServices.BUDGET_AND_MARGIN;
 import static com.winemall.orchestrator.OtherServices.COUPON;
 import static com.winemall.orchestrator.OtherServices.PAYMENT_WINDOW;
 import static com.winemall.orchestrator.OtherServices.UNATTENDED_PAYMENT_WINDOW;
@@ -93,8 +92,6 @@ class PlaceOrderIT {
                                 order.lines(),
                                 order.whenOutOfStock(),
                                 null,
-                                PAYMENT_WINDOW.plus(BUDGET_AND_MARGIN),
-                                UNATTENDED_PAYMENT_WINDOW.plus(BUDGET_AND_MARGIN),
                                 order.waitUntil(),
                                 null));
         assertThat(completed)
@@ -110,6 +107,7 @@ class PlaceOrderIT {
                                 60_000,
                                 false,
                                 clock.instant().plus(PAYMENT_WINDOW),
+                                null,
                                 null,
                                 null,
                                 null,
@@ -156,6 +154,7 @@ class PlaceOrderIT {
                                 55_000,
                                 false,
                                 clock.instant().plus(PAYMENT_WINDOW),
+                                null,
                                 null,
                                 null,
                                 null,
@@ -267,8 +266,8 @@ class PlaceOrderIT {
         assertThat(saga(order).state()).isEqualTo(SagaState.AWAIT_STOCK);
         mall.reply("first", awaited(order, 1));
         var places = mall.awaitOutcomes(2, order, OrderBackordered.class);
-        var heldUntil = clock.instant().plus(UNATTENDED_PAYMENT_WINDOW).plus(BUDGET_AND_MARGIN);
-        mall.reply(mall.reserved(order, true, heldUntil));
+
+        mall.reply(mall.reserved(order, true));
         var completed = mall.awaitOutcome(order, OrderCompleted.class);
 
         assertThat(places)
@@ -392,20 +391,6 @@ class PlaceOrderIT {
     }
 
     @Test
-    void a_step_that_takes_too_long_is_compensated() {
-        var order = mall.bringTo(SagaState.APPLY_COUPON, mall.anOrderWithCoupon());
-
-        // Less than half of the payment window would be left.
-        clock.advance(Duration.ofSeconds(60 + 150).plusMillis(1));
-        confirmCompensations(order, List.of(ReturnCoupon.class, ReleaseStock.class));
-
-        var canceled = mall.awaitOutcome(order, OrderCanceled.class);
-        assertThat(canceled.reason()).isEqualTo(CancelReason.OVERDUE);
-        assertThat(mall.awaitCommands(1, order, RedeemCoupon.class)).hasSize(1);
-        assertThat(kindsOfLog(order)).contains(LogEntry.Kind.OVERDUE);
-    }
-
-    @Test
     void compensation_is_retried_until_it_succeeds() {
         var order = mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
         mall.publish(mall.timedOut(order));
@@ -428,7 +413,7 @@ class PlaceOrderIT {
     void an_outcome_without_a_reaction_is_published_again() {
         var order = mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
 
-        clock.advance(PAYMENT_WINDOW.plus(BUDGET_AND_MARGIN).plusSeconds(15));
+        clock.advance(PAYMENT_WINDOW.plusSeconds(15));
 
         var outcomes = mall.awaitOutcomes(2, order, OrderCompleted.class);
         assertThat(outcomes.getLast().paymentDueAt()).isEqualTo(outcomes.getFirst().paymentDueAt());

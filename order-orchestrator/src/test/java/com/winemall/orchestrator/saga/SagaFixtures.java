@@ -28,7 +28,6 @@ public final class SagaFixtures {
 
     public static final SagaTimes TIMES =
             new SagaTimes(
-                    Duration.ofSeconds(60),
                     Duration.ofSeconds(15),
                     Duration.ofSeconds(5),
                     Duration.ofSeconds(60),
@@ -75,6 +74,7 @@ public final class SagaFixtures {
                 "Asia/Seoul",
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -95,6 +95,7 @@ public final class SagaFixtures {
                 order.placedAt(),
                 null,
                 "Asia/Seoul",
+                null,
                 null,
                 null,
                 null);
@@ -123,6 +124,7 @@ public final class SagaFixtures {
                 "Asia/Seoul",
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -145,6 +147,7 @@ public final class SagaFixtures {
                 "Asia/Seoul",
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -152,13 +155,12 @@ public final class SagaFixtures {
         return new CommandId(order.orderId() + "/" + step + "/" + direction);
     }
 
-    public static StockReserved reserved(OrderPlaced order, Instant heldUntil) {
+    public static StockReserved reserved(OrderPlaced order) {
         return new StockReserved(
                 command(order, "check-stock", "forward"),
                 order.orderId(),
                 List.of(new PricedLine(WINE, LocalizedText.of("Almaviva"), PRICE, 2)),
                 false,
-                heldUntil,
                 null);
     }
 }

@@ -65,11 +65,7 @@ class OrderBatchPublisher {
                     Outgoing.to(Topics.ORDER_EVENTS, id, event)
                             .withTraceparent(traceOf(batch, event.orderId())));
         }
-        for (var command : batch.commands()) {
-            messages.add(
-                    Outgoing.to(Topics.PRODUCT_COMMANDS, command.commandId().value(), command)
-                            .withTraceparent(traceOf(batch, command.orderId())));
-        }
+
         return messages;
     }
 

@@ -3,7 +3,6 @@ package com.winemall.order.orders;
 import com.winemall.order.orders.calendar.ShopCalendar;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.payments.DuplicatePayment;
-import com.winemall.order.orders.core.payments.PaymentExtension;
 import com.winemall.order.orders.core.refunds.OrderDispute;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.Withdrawal;
@@ -18,7 +17,7 @@ import org.springframework.stereotype.Component;
 class OrderBatchStore {
 
     private final OrderRepository orders;
-    private final OrderChildRepository<PaymentExtension> extensions;
+
     private final OrderChildRepository<Adjustment> adjustments;
     private final OrderChildRepository<Refund> refunds;
     private final OrderChildRepository<OrderDispute> disputes;
@@ -27,14 +26,13 @@ class OrderBatchStore {
 
     OrderBatchStore(
             OrderRepository orders,
-            OrderChildRepository<PaymentExtension> extensions,
             OrderChildRepository<Adjustment> adjustments,
             OrderChildRepository<Refund> refunds,
             OrderChildRepository<OrderDispute> disputes,
             OrderChildRepository<Withdrawal> withdrawals,
             OrderChildRepository<DuplicatePayment> duplicatePayments) {
         this.orders = orders;
-        this.extensions = extensions;
+
         this.adjustments = adjustments;
         this.refunds = refunds;
         this.disputes = disputes;
@@ -49,7 +47,6 @@ class OrderBatchStore {
             MatchedTransferLookup transfers) {
         return new OrderBatch.Sources(
                 locked.payments(),
-                extensions,
                 adjustments,
                 refunds,
                 disputes,
@@ -67,7 +64,7 @@ class OrderBatchStore {
     void store(OrderBatch batch) {
         orders.insert(batch.placedOrders());
         orders.update(batch.changedOrders(), batch.changedPayments());
-        extensions.store(batch.changedExtensions());
+
         adjustments.store(batch.changedAdjustments());
         refunds.store(batch.changedRefunds());
         orders.addLedgerEntries(batch.refundLedgerEntries());

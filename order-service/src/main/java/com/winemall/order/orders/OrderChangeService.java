@@ -6,7 +6,6 @@ import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.storage.OrderRepository.Locked;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -28,7 +27,7 @@ public class OrderChangeService {
 
     private final OrderRepository orders;
     private final SeparationOfDuties duties;
-    private final Clock clock;
+
     private final OrderBatchFactory batches;
     private final OrderBatchStore store;
     private final OrderBatchPublisher publisher;
@@ -36,13 +35,12 @@ public class OrderChangeService {
     OrderChangeService(
             OrderRepository orders,
             SeparationOfDuties duties,
-            Clock clock,
             OrderBatchFactory batches,
             OrderBatchStore store,
             OrderBatchPublisher publisher) {
         this.orders = orders;
         this.duties = duties;
-        this.clock = clock;
+
         this.batches = batches;
         this.store = store;
         this.publisher = publisher;
@@ -106,10 +104,11 @@ public class OrderChangeService {
 
     /// Handles the orders that are due. It skips orders that another transaction has locked.
     ///
+    /// @param deadlinesDueBy the cut-off time for deadlines to pay and to collect
     /// @param resendsDueBy the cut-off time for resends; see [OrderRepository#lockDue]
     /// @return the orders that were due
-    public List<Order> handleDue(Instant resendsDueBy, int max) {
-        var due = orders.lockDue(clock.instant(), resendsDueBy, max);
+    public List<Order> handleDue(Instant deadlinesDueBy, Instant resendsDueBy, int max) {
+        var due = orders.lockDue(deadlinesDueBy, resendsDueBy, max);
         return decide(
                 new Locked(due, orders::lockPayments),
                 batch -> {

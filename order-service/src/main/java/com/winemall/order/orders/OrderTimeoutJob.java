@@ -7,6 +7,7 @@ import static com.winemall.starter.messaging.outbox.SagaConsumer.REPLIES;
 import static com.winemall.starter.messaging.outbox.SagaConsumer.STOCK;
 
 import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.shop.StopTracker;
 import com.winemall.starter.jobs.PollingJob;
 import com.winemall.starter.messaging.outbox.ResendWatermark;
 import com.winemall.starter.messaging.outbox.ResendWatermarkFactory;
@@ -27,9 +28,12 @@ class OrderTimeoutJob implements PollingJob {
             List.of(EVENTS, STOCK, REPLIES, COUPONS, REPLIES, OUTCOMES);
 
     private final OrderChangeService orderChanges;
+    private final StopTracker stops;
     private final ResendWatermark watermark;
 
-    OrderTimeoutJob(OrderChangeService orderChanges, ResendWatermarkFactory watermarks) {
+    OrderTimeoutJob(
+            OrderChangeService orderChanges, StopTracker stops, ResendWatermarkFactory watermarks) {
+        this.stops = stops;
         this.orderChanges = orderChanges;
         this.watermark = watermarks.along(ROUTE);
     }
@@ -46,7 +50,7 @@ class OrderTimeoutJob implements PollingJob {
 
     @Override
     public int handleDue(int max) {
-        var due = orderChanges.handleDue(watermark.poll(), max);
+        var due = orderChanges.handleDue(stops.reachableUntil(), watermark.poll(), max);
         for (var order : due) {
             // An order that still waits for its customer has got more time.
             boolean waitsForCustomer =

@@ -1,13 +1,12 @@
 package com.winemall.order.shop;
 
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -26,7 +25,7 @@ class StopRepository {
     ///
     /// @param outage the shortest gap between two marks that counts as a stop
     /// @param wasStopped whether the gap is a stop, however short it is
-    void markServing(Instant now, Duration outage, boolean wasStopped) {
+    Mark markServing(Instant now, Duration outage, boolean wasStopped) {
         jdbc.sql(
                         """
                         with previous as (select served_until, marked_at from shop_uptime for update),
@@ -42,13 +41,18 @@ class StopRepository {
                 .param("wasStopped", wasStopped)
                 .param("outage", outage.toSeconds())
                 .update();
+        return new Mark(now, 0);
     }
 
-    /// Returns empty if the shop has never served.
-    Optional<Instant> servedUntil() {
-        return jdbc.sql("select served_until from shop_uptime where served_until is not null")
-                .query((row, _) -> instant(row, "served_until"))
-                .optional();
+    /// Returns the last mark of any instance.
+    Mark lastMark() {
+        return jdbc.sql(
+                        """
+                        select served_until, (extract(epoch from now() - marked_at) * 1000)::bigint as age_millis
+                        from shop_uptime
+                        """)
+                .query(RecordMapper.of(Mark.class))
+                .single();
     }
 
     List<PastStop> endedAfter(Instant time) {
@@ -58,4 +62,8 @@ class StopRepository {
                 .query(RecordMapper.of(PastStop.class))
                 .list();
     }
+
+    /// @param servedUntil null if the shop has never served
+    /// @param ageMillis the time since the mark, on the database's clock
+    record Mark(@Nullable Instant servedUntil, long ageMillis) {}
 }

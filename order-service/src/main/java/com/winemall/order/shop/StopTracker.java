@@ -2,6 +2,7 @@ package com.winemall.order.shop;
 
 import com.winemall.starter.LoadedAtStart;
 import com.winemall.starter.database.lock.QueryLock;
+import com.winemall.starter.settings.GatewayPresence;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,33 +15,41 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/// Tracks the shop's stops with a heartbeat, which an instance writes only while customers can pay
-/// and collect (ADR 68). A data loss, a restore and an outage all leave a gap in it. The stops are
-/// kept in memory, so that checking them costs an order no query.
+/// Tracks the shop's stops with a heartbeat, which an instance writes only while customers can act
+/// (ADR 4): a gateway serves them, the provider responds, and no data loss is open. Whatever else
+/// keeps the heartbeat from being written, such as the database or overload, is a stop too. The
+/// stops are kept in memory, so that checking them costs an order no query.
 @Component
 public class StopTracker extends LoadedAtStart {
 
     private static final Logger log = LoggerFactory.getLogger(StopTracker.class);
 
     /// A shorter gap may be a busy instance.
-    private static final Duration OUTAGE_MIN = Duration.ofSeconds(15);
+    private static final Duration OUTAGE_MIN = Duration.ofSeconds(10);
 
     private final DataLossGate sellingGate;
     private final DataLossShippingGate shippingGate;
+    private final GatewayPresence gateways;
+    private final PaymentAvailability payments;
     private final StopRepository stops;
     private final Clock clock;
     private final QueryLock lock = new QueryLock();
 
-    private volatile Reading last = new Reading(List.of(), null, false, System.nanoTime());
+    private volatile Reading last = new Reading(List.of(), null, System.nanoTime(), false, true);
+    private volatile Instant gatewaySeenAt = Instant.EPOCH;
     private volatile boolean isFailing;
 
     StopTracker(
             DataLossGate sellingGate,
             DataLossShippingGate shippingGate,
+            GatewayPresence gateways,
+            PaymentAvailability payments,
             StopRepository stops,
             Clock clock) {
         this.sellingGate = sellingGate;
         this.shippingGate = shippingGate;
+        this.gateways = gateways;
+        this.payments = payments;
         this.stops = stops;
         this.clock = clock;
     }
@@ -49,27 +58,39 @@ public class StopTracker extends LoadedAtStart {
     /// the end of an outage and the next heartbeat.
     public Stops current() {
         var reading = last;
-        boolean isStopped =
-                reading.isStopped()
-                        || sellingGate.isSellingStopped()
-                        || System.nanoTime() - reading.nanoTime() >= OUTAGE_MIN.toNanos();
-        return new Stops(reading.past(), isStopped ? reading.servedUntil() : null);
+        boolean hasDataLoss = reading.hasDataLoss() || sellingGate.isSellingStopped();
+        boolean hasGap = System.nanoTime() - reading.markedAtNanos() >= OUTAGE_MIN.toNanos();
+        return new Stops(
+                reading.past(),
+                hasDataLoss || hasGap ? reading.servedUntil() : null,
+                hasDataLoss || !reading.canPay());
     }
 
-    /// Writes the heartbeat unless the shop is stopped, and reads the stops again.
+    /// Returns the latest time at which customers are known to have reached the shop. A later
+    /// deadline must not be enforced yet, because an outage may just have begun.
+    public Instant reachableUntil() {
+        var servedUntil = last.servedUntil();
+        var seenAt = gateways.lastSeenAt();
+        return servedUntil != null && servedUntil.isAfter(seenAt) ? servedUntil : seenAt;
+    }
+
+    /// Writes the heartbeat if customers can act, and reads the stops again.
     public void refresh() {
+        boolean canPay = payments.check();
         lock.run(() -> {
             var now = clock.instant();
-            boolean isStopped = sellingGate.isSellingStopped() || shippingGate.isShippingStopped();
-            if (!isStopped) {
-                stops.markServing(now, OUTAGE_MIN, last.isStopped());
-            }
-            last =
-                    new Reading(
-                            stops.endedAfter(now.minus(HolidayCache.LOOKBACK)),
-                            isStopped ? stops.servedUntil().orElse(null) : now,
-                            isStopped,
-                            System.nanoTime());
+            boolean hasDataLoss =
+                    sellingGate.isSellingStopped() || shippingGate.isShippingStopped();
+            var seenAt = gateways.lastSeenAt();
+            boolean isServing = !hasDataLoss && canPay && !seenAt.equals(gatewaySeenAt);
+            gatewaySeenAt = seenAt;
+            var mark =
+                    isServing
+                            ? stops.markServing(now, OUTAGE_MIN, last.hasDataLoss())
+                            : stops.lastMark();
+            long markedAtNanos = System.nanoTime() - Duration.ofMillis(mark.ageMillis()).toNanos();
+            var past = stops.endedAfter(now.minus(HolidayCache.LOOKBACK));
+            last = new Reading(past, mark.servedUntil(), markedAtNanos, hasDataLoss, canPay);
         });
     }
 
@@ -93,8 +114,13 @@ public class StopTracker extends LoadedAtStart {
 
     /// @param past the stops that ended in the last year, the earliest first
     /// @param ongoingSince when the present stop began; null if there is none
-    public record Stops(List<PastStop> past, @Nullable Instant ongoingSince) {}
+    /// @param goesOn whether that stop is known to go on. Otherwise only its end may be unrecorded
+    public record Stops(List<PastStop> past, @Nullable Instant ongoingSince, boolean goesOn) {}
 
     private record Reading(
-            List<PastStop> past, @Nullable Instant servedUntil, boolean isStopped, long nanoTime) {}
+            List<PastStop> past,
+            @Nullable Instant servedUntil,
+            long markedAtNanos,
+            boolean hasDataLoss,
+            boolean canPay) {}
 }

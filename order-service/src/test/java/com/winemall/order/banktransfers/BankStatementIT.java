@@ -1,7 +1,6 @@
 package com.winemall.order.banktransfers;
 
 import static com.winemall.order.Concurrently.atOnce;
-import static com.winemall.order.Concurrently.inBackground;
 import static com.winemall.order.Shop.TOTAL;
 import static com.winemall.order.banktransfers.ProwideStatement.Transfer.withText;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -13,10 +12,6 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.order.TransferReference;
-import com.winemall.contracts.product.ProductCommand;
-import com.winemall.contracts.product.ProductCommand.ExtendHold;
-import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
-import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;
@@ -59,10 +54,6 @@ class BankStatementIT {
     private static final String IBAN = "DE89370400440532013000";
     private static final String OTHER_IBAN = "DE02120300000000202051";
 
-    @AutoClose
-    private final TestTopic<ProductCommand> commands = TestTopic.open(Topics.PRODUCT_COMMANDS);
-
-    @AutoClose private final TestTopic<OrderReply> replies = TestTopic.open(Topics.ORDER_REPLIES);
     @AutoClose private final Shop shop;
     private final SettingsReadModel readModel;
     private final JdbcClient jdbc;
@@ -720,15 +711,7 @@ class BankStatementIT {
         var choice =
                 "{\"method\":\"TRANSFER\",\"fulfilment\":{\"type\":\"PICKUP\",\"storeId\":%s}}"
                         .formatted(customer.get("/api/stores").at("/0/id"));
-        var response =
-                inBackground(
-                        () -> customer.put("/api/orders/" + order + "/payment-method", choice));
-        var command =
-                (ExtendHold)
-                        commands.await(it ->
-                                it instanceof ExtendHold extend && extend.orderId().equals(order));
-        replies.send(new HoldExtended(command.commandId(), order, command.until()));
-        response.join().expect(200);
+        customer.put("/api/orders/" + order + "/payment-method", choice).expect(200);
         return order;
     }
 

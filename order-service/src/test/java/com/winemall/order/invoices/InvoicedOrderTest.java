@@ -81,7 +81,7 @@ class InvoicedOrderTest {
                         transfer(LocalDate.of(2027, 2, 20), ON),
                         transfer(null, ON).voided("Mina", ON),
                         transfer(null, ON.plusSeconds(1)));
-        transfers = new OfflinePayment(PaymentMethod.TRANSFER, 1, OFF, null, 3_600, entries, null);
+        transfers = new OfflinePayment(PaymentMethod.TRANSFER, 1, null, 3_600, entries, null);
         book(Kind.PAYMENT, ON, 3);
         book(Kind.REFUND_BY_STAFF, ON.plus(Duration.ofDays(2)), -1);
 

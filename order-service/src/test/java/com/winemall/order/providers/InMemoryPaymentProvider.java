@@ -39,6 +39,8 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
     private final Map<OrderId, String> cards = new HashMap<>();
     private @Nullable String reference;
     private int ledgerRequests;
+
+    public volatile boolean isLedgerDown;
     private boolean down;
     private boolean isSetUp = true;
     private boolean chargesAtOnce;
@@ -276,6 +278,9 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
 
     @Override
     public synchronized LedgerPage ledger(Instant from, Instant until, @Nullable String cursor) {
+        if (isLedgerDown) {
+            throw new LedgerUnavailableException("down");
+        }
         ledgerRequests++;
         var changed =
                 changes.entrySet().stream()

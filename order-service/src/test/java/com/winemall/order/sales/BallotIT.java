@@ -16,7 +16,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.pricing.PricedLine;
-import com.winemall.contracts.reply.WinnerNotified;
+import com.winemall.contracts.reply.CustomerNotified;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.order.Concurrently;
@@ -143,7 +143,7 @@ class BallotIT {
         try (var replies = TestTopic.open(Topics.ORDER_REPLIES)) {
             orders.forEach(it ->
                     replies.send(
-                            new WinnerNotified(
+                            new CustomerNotified(
                                     new CommandId(it.orderId() + "/notified"),
                                     it.orderId(),
                                     TestClock.now())));

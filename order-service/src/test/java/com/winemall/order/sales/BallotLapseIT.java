@@ -15,10 +15,6 @@ import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.StaffInvolved;
 import com.winemall.contracts.order.TransferReference;
 import com.winemall.contracts.pricing.PricedLine;
-import com.winemall.contracts.product.ProductCommand;
-import com.winemall.contracts.product.ProductCommand.ExtendHold;
-import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
-import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
@@ -52,10 +48,6 @@ class BallotLapseIT {
     private static final long PRICE = 9_000;
     private static final String INVOLVED = "CANCELLED STAFF_INVOLVED";
 
-    @AutoClose
-    private final TestTopic<ProductCommand> commands = TestTopic.open(Topics.PRODUCT_COMMANDS);
-
-    @AutoClose private final TestTopic<OrderReply> replies = TestTopic.open(Topics.ORDER_REPLIES);
     @AutoClose private final Shop shop;
     @AutoClose private final Merchant merchant;
     private final SettingsReadModel settings;
@@ -102,10 +94,7 @@ class BallotLapseIT {
         var choice =
                 "{\"method\":\"TRANSFER\",\"fulfilment\":{\"type\":\"PICKUP\",\"storeId\":%s}}"
                         .formatted(winner.get("/api/stores").at("/0/id"));
-        var chosen =
-                inBackground(() -> winner.put("/api/orders/" + order + "/payment-method", choice));
-        extendHoldBeyond(TestClock.now().plus(Duration.ofDays(1)));
-        chosen.join().expect(200);
+        winner.put("/api/orders/" + order + "/payment-method", choice).expect(200);
     }
 
     /// Other tests rely on the values of the properties.
@@ -237,9 +226,7 @@ class BallotLapseIT {
         users.add(winner.id(), "Winner", true);
         var first = deadline();
         var later = "{\"until\":\"%s\"}".formatted(first.plus(Duration.ofDays(2)));
-        var extended = inBackground(() -> clerk.put("/api/orders/" + order + "/deadline", later));
-        extendHoldBeyond(first.plus(Duration.ofDays(1)));
-        extended.join().expect(200);
+        clerk.put("/api/orders/" + order + "/deadline", later).expect(200);
         TestClock.RUNNING.advanceTo(first.plus(Duration.ofHours(1)));
         confirm(upload());
 
@@ -333,18 +320,8 @@ class BallotLapseIT {
     private void outlastDeadline() {
         var deadline = deadline();
         TestClock.RUNNING.advanceTo(deadline);
-        extendHoldBeyond(deadline.plus(Duration.ofHours(1)));
-        await().until(() -> deadline().isAfter(deadline));
-    }
 
-    private void extendHoldBeyond(Instant time) {
-        var command =
-                (ExtendHold)
-                        commands.await(it ->
-                                it instanceof ExtendHold extend
-                                        && extend.orderId().equals(order)
-                                        && extend.until().isAfter(time));
-        replies.send(new HoldExtended(command.commandId(), order, command.until()));
+        await().until(() -> deadline().isAfter(deadline));
     }
 
     private void expire() {

@@ -8,9 +8,6 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.audit.AuditRule;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
-import com.winemall.contracts.product.ProductCommand.ExtendHold;
-import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
-import com.winemall.contracts.topic.Topics;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TestResponse;
@@ -22,7 +19,6 @@ import com.winemall.spreadsheets.export.XlsxWriter;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
-import com.winemall.test.TestTopic;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -353,19 +349,7 @@ class PaymentMethodsIT {
     private OrderId awaitingTransfer() {
         offer(TRANSFER).expect(200);
         var order = shop.paymentRequested();
-        try (var commands = TestTopic.open(Topics.PRODUCT_COMMANDS);
-                var replies = TestTopic.open(Topics.ORDER_REPLIES)) {
-            var response =
-                    inBackground(() ->
-                            shop.customer.put(
-                                    "/api/orders/" + order + "/payment-method", TRANSFER));
-            var requested =
-                    (ExtendHold)
-                            commands.await(it ->
-                                    it instanceof ExtendHold hold && hold.orderId().equals(order));
-            replies.send(new HoldExtended(requested.commandId(), order, requested.until()));
-            response.join().expect(200);
-        }
+        shop.customer.put("/api/orders/" + order + "/payment-method", TRANSFER).expect(200);
         return order;
     }
 

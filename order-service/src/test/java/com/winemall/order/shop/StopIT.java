@@ -2,39 +2,42 @@ package com.winemall.order.shop;
 
 import static com.winemall.order.PassingTime.awaitAsTimePasses;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.contracts.OrderId;
-import com.winemall.contracts.product.ProductCommand;
-import com.winemall.contracts.product.ProductCommand.ExtendHold;
-import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
-import com.winemall.contracts.reply.OrderReply;
-import com.winemall.contracts.topic.Topics;
 import com.winemall.order.OrderServiceTest;
+import com.winemall.order.PollingGateway;
 import com.winemall.order.Shop;
+import com.winemall.order.providers.InMemoryPaymentProvider;
+import com.winemall.order.providers.client.ProviderGuard;
+import com.winemall.starter.jobs.PollingJob;
 import com.winemall.test.TestClock;
-import com.winemall.test.TestTopic;
 import java.time.Duration;
-import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionOperations;
 
 @OrderServiceTest
 class StopIT {
 
-    @AutoClose
-    private final TestTopic<ProductCommand> commands = TestTopic.open(Topics.PRODUCT_COMMANDS);
-
-    @AutoClose private final TestTopic<OrderReply> replies = TestTopic.open(Topics.ORDER_REPLIES);
     @AutoClose private final Shop shop;
     private final JdbcClient jdbc;
     private final DataLossGate gate;
     private final StopTracker stops;
+    private final PollingGateway gateway;
 
-    StopIT(@LocalServerPort int port, JdbcClient jdbc, DataLossGate gate, StopTracker stops) {
+    StopIT(
+            @LocalServerPort int port,
+            JdbcClient jdbc,
+            DataLossGate gate,
+            StopTracker stops,
+            PollingGateway gateway) {
+        this.gateway = gateway;
         this.shop = new Shop(port);
         this.jdbc = jdbc;
         this.gate = gate;
@@ -43,6 +46,7 @@ class StopIT {
 
     @AfterEach
     void sellAgain() {
+        gateway.isUp = true;
         jdbc.sql("delete from database_data_loss").update();
         awaitAsTimePasses().until(() -> stops.current().ongoingSince() == null);
     }
@@ -55,7 +59,10 @@ class StopIT {
         shop.customer.pay(order, "tok_ok").assertProblem(503, "SELLING_STOPPED");
 
         TestClock.RUNNING.advance(Duration.ofHours(2));
-        var deadline = holdIsExtended(order);
+        var deadline =
+                await().until(
+                                () -> shop.get(order).time("paymentDueAt"),
+                                TestClock.now()::isBefore);
         sellAgain();
 
         assertThat(deadline).isAfter(TestClock.now().plus(Duration.ofMinutes(4)));
@@ -68,28 +75,69 @@ class StopIT {
         var before = shop.get(order).time("paymentDueAt");
         TestClock.RUNNING.advance(Duration.ofMinutes(2));
 
-        jdbc.sql(
-                        """
-                        update shop_uptime set served_until = served_until - interval '1 minute',
-                                               marked_at = marked_at - interval '1 minute'
-                        """)
-                .update();
+        missHeartbeatsFor(Duration.ofMinutes(1));
+        gateway.poll();
         stops.refresh();
         var outage = stops.current().past().getLast();
         var length = Duration.between(outage.stoppedAt(), outage.resumedAt());
 
         assertThat(length).isBetween(Duration.ofSeconds(60), Duration.ofSeconds(75));
-        assertThat(holdIsExtended(order)).isEqualTo(before.plus(length));
+        assertThat(await().until(() -> shop.get(order).time("paymentDueAt"), before::isBefore))
+                .isEqualTo(before.plus(length));
     }
 
-    /// @return the new deadline
-    private Instant holdIsExtended(OrderId order) {
-        var before = shop.get(order).time("paymentDueAt");
-        var command =
-                (ExtendHold)
-                        commands.await(it ->
-                                it instanceof ExtendHold hold && hold.orderId().equals(order));
-        replies.send(new HoldExtended(command.commandId(), order, command.until()));
-        return await().until(() -> shop.get(order).time("paymentDueAt"), before::isBefore);
+    @Test
+    void no_order_expires_while_no_gateway_is_running(
+            @Autowired @Qualifier("orderTimeoutJob") PollingJob timeouts,
+            @Autowired TransactionOperations transaction) {
+        var order = shop.paymentRequested();
+        gateway.isUp = false;
+        stops.refresh();
+
+        TestClock.RUNNING.advance(Duration.ofHours(2));
+        transaction.execute(_ -> timeouts.handleDue(timeouts.batchMax()));
+        missHeartbeatsFor(Duration.ofSeconds(10));
+        stops.refresh();
+        gateway.isUp = true;
+
+        await().until(() -> shop.get(order).time("paymentDueAt"), TestClock.now()::isBefore);
+        shop.pay(order);
+    }
+
+    @Test
+    void a_failed_request_is_an_outage_only_if_the_provider_fails_the_probe_too(
+            @Autowired ProviderGuard guard,
+            @Autowired InMemoryPaymentProvider provider,
+            @Autowired PaymentAvailability availability) {
+        Runnable failRequest =
+                () ->
+                        assertThatIllegalStateException()
+                                .isThrownBy(() ->
+                                        guard.call(() -> {
+                                            throw new IllegalStateException("HTTP 500");
+                                        }));
+
+        failRequest.run();
+        assertThat(availability.check()).isTrue();
+
+        provider.isLedgerDown = true;
+        try {
+            failRequest.run();
+            await().until(() -> !availability.check());
+            missHeartbeatsFor(Duration.ofSeconds(10));
+            await().until(() -> stops.current().ongoingSince() != null && stops.current().goesOn());
+        } finally {
+            provider.isLedgerDown = false;
+        }
+    }
+
+    private void missHeartbeatsFor(Duration time) {
+        jdbc.sql(
+                        """
+                        update shop_uptime set served_until = served_until - make_interval(secs => :seconds),
+                                               marked_at = marked_at - make_interval(secs => :seconds)
+                        """)
+                .param("seconds", time.toSeconds())
+                .update();
     }
 }

@@ -226,7 +226,7 @@ class AdvertisementJob implements StockWatcher, PollingJob {
     }
 
     /// @param resumeAfter how long a product has to stay available before it is advertised again. A
-    ///   hold that expires and is taken anew makes it available only briefly
+    ///   hold that is released and taken anew makes it available only briefly
     @ConfigurationProperties("winemall.advertisement")
     record AdvertisementSettings(@DefaultValue("10m") Duration resumeAfter) {}
 }

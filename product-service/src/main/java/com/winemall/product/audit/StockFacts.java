@@ -49,8 +49,7 @@ class StockFacts {
                 from stock_hold
                 where order_id > :after
                   and (:all or order_id = any(:ids::uuid[]))
-                  and (state in ('BACKORDERED', 'COMMITTED')
-                       or state = 'HELD' and expires_at > :now)
+                  and state in ('BACKORDERED', 'HELD', 'COMMITTED')
                 group by order_id
                 order by order_id
                 limit :limit
@@ -83,25 +82,20 @@ class StockFacts {
     }
 
     /// Breaks the allotment of each sale down into units that are free for its orders, held by
-    /// orders, sold, or returned after the sale. Units whose hold has expired count as free.
+    /// orders, sold, or returned after the sale.
     @Bean
     AuditFacts allotments() {
         return new AuditFacts(
                 "allotments",
                 """
                 select a.sale_id, a.product_id, a.state = 'OPEN' as open, a.quantity,
-                       case a.state when 'OPEN' then a.remaining + drawn.overdue else 0 end as free,
+                       case a.state when 'OPEN' then a.remaining else 0 end as free,
                        drawn.held, drawn.sold,
                        case a.state when 'OPEN' then 0 else a.remaining end as returned,
                        greatest(a.updated_at, drawn.since) as since
                 from stock_allotment a
                 cross join lateral (
-                    select coalesce(sum(quantity)
-                                        filter (where state = 'HELD' and expires_at > :now), 0)
-                               as held,
-                           coalesce(sum(quantity)
-                                        filter (where state = 'HELD' and expires_at <= :now), 0)
-                               as overdue,
+                    select coalesce(sum(quantity) filter (where state = 'HELD'), 0) as held,
                            coalesce(sum(quantity) filter (where state = 'COMMITTED'), 0) as sold,
                            max(updated_at) as since
                     from stock_hold

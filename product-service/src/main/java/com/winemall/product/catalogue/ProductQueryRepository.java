@@ -36,24 +36,16 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class ProductQueryRepository {
 
-    /// An expired hold does not count, even before the sweeper has ended it, unless its units
-    /// belong to an open sale. While there are backorders for a product, new orders can have what
-    /// was free when the backorder queue began.
+    /// While there are backorders for a product, new orders can have what was free when the
+    /// backorder queue began.
     private static final String UNCLAIMED_FROM_STOCK =
             """
             case
                 when s.waiting > 0 then least(s.open_units, s.on_hand - s.held)
-                else s.on_hand - s.held + overdue.units
+                else s.on_hand - s.held
             end as unclaimed
             from product p
             join stock s on s.product_id = p.id
-            cross join lateral (
-                select coalesce(sum(h.quantity), 0)::integer as units
-                from stock_hold h
-                where h.product_id = p.id and h.state = 'HELD' and h.expires_at <= :now
-                  and not exists (select 1
-                                  from stock_allotment a
-                                  where a.sale_id = h.sale_id and a.state = 'OPEN')) overdue
             """;
 
     /// After a price cut, the former price that is shown is the lowest at which the product was
@@ -165,10 +157,7 @@ public class ProductQueryRepository {
     }
 
     List<WineStock> levels() {
-        return jdbc.sql(LEVELS)
-                .param("now", utc(clock.instant()))
-                .query(RecordMapper.of(WineStock.class))
-                .list();
+        return jdbc.sql(LEVELS).query(RecordMapper.of(WineStock.class)).list();
     }
 
     private JdbcClient.StatementSpec select(List<UUID> ids, Instant now) {

@@ -65,7 +65,7 @@ public class ProductUsageRepository {
     private static String hasHold(String product, String settled) {
         return """
         num_nonnulls(
-            (select min(expires_at) from stock_hold where product_id = %1$s and state = 'HELD'),
+            (select min(updated_at) from stock_hold where product_id = %1$s and state = 'HELD'),
             (select min(backorder_seq) from stock_hold where product_id = %1$s and state = 'BACKORDERED'),
             (select true from stock_hold where product_id = %1$s and %2$s
              order by state, sent limit 1)) > 0

@@ -1,14 +1,12 @@
 package com.winemall.product.search;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.product.vocabulary.EnteredNameRepository;
 import com.winemall.product.vocabulary.TermCache;
 import com.winemall.product.vocabulary.TermKind;
 import com.winemall.product.vocabulary.TermList;
 import com.winemall.settings.CurrentSettings;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,14 +29,6 @@ class ProductFilterBuilder {
                 when not s.for_sale then false
                 when s.waiting > 0 then least(s.open_units, s.on_hand - s.held) > 0
                 else s.on_hand > s.held
-                     or exists (select 1
-                                from stock_hold h
-                                where h.product_id = p.id and h.state = 'HELD'
-                                  and h.expires_at <= :now
-                                  and not exists (select 1
-                                                  from stock_allotment a
-                                                  where a.sale_id = h.sale_id
-                                                    and a.state = 'OPEN'))
             end
             """;
 
@@ -66,7 +56,7 @@ class ProductFilterBuilder {
     /// @param forStaff whether `q` can also be the merchant's own number or a barcode, and whether
     ///   wines that are not published can be found
     /// @param ignored a filter that is not applied, because its other choices are to be counted
-    SearchSql select(ProductSearch search, boolean forStaff, @Nullable Facet ignored, Instant now) {
+    SearchSql select(ProductSearch search, boolean forStaff, @Nullable Facet ignored) {
         var where = new Where();
         var matches = addQuery(where, search, forStaff);
         if (matches != null) {
@@ -85,7 +75,7 @@ class ProductFilterBuilder {
         where.and("p.price <= %s", search.maxPrice());
         where.and("s.for_sale = %s", search.forSale());
         where.and("%s = " + IS_AVAILABLE, search.available());
-        where.parameters.put("now", utc(now));
+
         var stock =
                 search.available() == null && search.forSale() == null
                         ? ""

@@ -68,7 +68,7 @@ class ProductSearchRepository {
     ///
     /// @param forStaff whether the caller is staff; see [ProductFilterBuilder#select]
     FoundProducts find(ProductSearch search, boolean forStaff, Paging paging, Instant now) {
-        var selection = filters.select(search, forStaff, null, now);
+        var selection = filters.select(search, forStaff, null);
         Map<String, @Nullable Object> parameters = new HashMap<>(selection.parameters());
 
         var matches = selection.matches();

@@ -69,9 +69,7 @@ class TermController {
     @PermitAll
     @GetMapping("/facets")
     Choices facet(@Nullable Caller caller, @Valid Counted counted, @Valid ProductSearch search) {
-        var selection =
-                filters.select(
-                        search, caller != null && caller.isStaff(), counted.of(), clock.instant());
+        var selection = filters.select(search, caller != null && caller.isStaff(), counted.of());
         return facets.count(
                 counted.of(),
                 selection,
@@ -105,7 +103,7 @@ class TermController {
     @PermitAll
     @GetMapping("/countries")
     List<Term> countries() {
-        var all = filters.select(ProductSearch.of("", false), false, null, clock.instant());
+        var all = filters.select(ProductSearch.of("", false), false, null);
         return facets.enteredCountries(all).stream()
                 .map(currentTerms.get().of(TermKind.COUNTRY)::of)
                 .distinct()

@@ -93,7 +93,7 @@ public class RecordPosSaleHandler {
         return sources;
     }
 
-    /// Loading ends expired holds. That is stored first, so the returned batch may be thrown away.
+    /// Loading fills backorders. That is stored first, so the returned batch may be thrown away.
     private StockBatch lock(List<PosChange> posChanges) {
         var now = clock.instant();
         var products = posChanges.stream().map(it -> it.movement().productId()).collect(toSet());

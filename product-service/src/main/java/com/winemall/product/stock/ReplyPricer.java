@@ -67,7 +67,6 @@ class ReplyPricer {
                         reserved.orderId(),
                         reserved.lines(),
                         reserved.fromBackorder(),
-                        reserved.heldUntil(),
                         terms));
     }
 }

@@ -41,7 +41,6 @@ public class RestoreStockHandler {
             var batch = stocks.load(products, orders, sales, clock.instant());
             var outcome = batch.handle(command);
             if (isPreview || !outcome.isComplete()) {
-                // Loading has ended the expired holds, which is valid only with the rest.
                 status.setRollbackOnly();
             } else {
                 changes.store(batch);

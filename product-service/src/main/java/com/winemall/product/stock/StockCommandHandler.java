@@ -12,7 +12,6 @@ import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.contracts.product.EarmarkSwap;
 import com.winemall.contracts.product.ProductCommand;
-import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.StockCommand;
 import com.winemall.contracts.product.StockCommand.CommitStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
@@ -78,8 +77,7 @@ public class StockCommandHandler {
 
     private Optional<List<Outgoing>> handleOptimistically(
             List<? extends ProductCommand> commands, Scope scope, Instant now) {
-        // The renewal of a hold depends on the free units in a way that no tolerance covers.
-        if (!scope.sales().isEmpty() || commands.stream().anyMatch(ExtendHold.class::isInstance)) {
+        if (!scope.sales().isEmpty()) {
             return Optional.empty();
         }
         return stocks.snapshot(scope.products(), scope.orders(), now)
@@ -115,7 +113,6 @@ public class StockCommandHandler {
                                 StockReplies.outgoing(batch.handle(stockCommand));
                         case AllotmentCommand allotmentCommand ->
                                 StockReplies.outgoing(batch.handle(allotmentCommand));
-                        case ExtendHold extend -> StockReplies.outgoing(batch.handle(extend));
                     });
         }
         return replies;
@@ -165,10 +162,6 @@ public class StockCommandHandler {
                     if (returnCommand.targetReleaseId() != null) {
                         sales.add(returnCommand.targetReleaseId());
                     }
-                }
-                case ExtendHold extend -> {
-                    orders.add(extend.orderId());
-                    extend.lines().stream().map(OrderLine::productId).forEach(products::add);
                 }
             }
         }

@@ -13,31 +13,17 @@ import org.springframework.stereotype.Component;
 @Component
 class StockGauges {
 
-    private static final Duration EXPIRING_WITHIN = Duration.ofMinutes(1);
-
     private final Clock clock;
 
     private final Supplier<Holds> latest;
 
     StockGauges(StockRepository stocks, Clock clock, GaugePoller gauges, MeterRegistry meters) {
-        this.latest =
-                gauges.poll(
-                        GaugePoller.INTERVAL,
-                        new Holds(0, 0, 0, 0, null),
-                        () -> {
-                            var now = clock.instant();
-                            return stocks.holds(now, now.plus(EXPIRING_WITHIN));
-                        });
+        this.latest = gauges.poll(GaugePoller.INTERVAL, new Holds(0, 0, null), stocks::holds);
         this.clock = clock;
         Gauge.builder("winemall.stock.holds", () -> latest.get().held())
                 .description("holds of orders that are not paid")
                 .register(meters);
-        Gauge.builder("winemall.stock.holds.expiring", () -> latest.get().expiring())
-                .description("holds that expire within a minute")
-                .register(meters);
-        Gauge.builder("winemall.stock.holds.overdue", () -> latest.get().overdue())
-                .description("holds that have expired and were not ended")
-                .register(meters);
+
         Gauge.builder("winemall.stock.backorders", () -> latest.get().waiting())
                 .description("backorders")
                 .register(meters);

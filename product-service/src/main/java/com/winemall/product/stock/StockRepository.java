@@ -15,9 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// Stock and holds, as far as commands need them.
 public interface StockRepository {
 
-    /// Locks the stock of these products and of the sales' allotments, ordered by product id, ends
-    /// its expired holds, and reads the previous holds of the orders. An unknown product has no
-    /// stock in the batch.
+    /// Locks the stock of these products and of the sales' allotments, ordered by product id, and
+    /// reads the previous holds of the orders. An unknown product has no stock in the batch.
     ///
     /// @param withAllClaims whether to add all open allotments of these products, and all orders
     ///   whose units are in the shop
@@ -76,26 +75,22 @@ public interface StockRepository {
         recordAuthor(List.of(new StockMovement(productId, kind, 0, reference)), name);
     }
 
-    /// Products with expired holds, with expired waits, with a short order that was sent, or with
-    /// enough free units for the first backorder.
+    /// Products with expired waits, with a short order that was sent, or with enough free units for
+    /// the first backorder.
     List<ProductId> toSweep(Instant now, int max);
-
-    /// Makes the holds that expire between these times, and have not ended, last until the second.
-    void keepHolds(Instant from, Instant until);
 
     /// Stores and returns the positions of backorders that have moved up.
     List<Hold> updatePositions(int max);
 
-    /// @param horizon the time up to which holds count as expiring
-    Holds holds(Instant now, Instant horizon);
+    /// Returns the holds that have units and were last changed before this time.
+    List<Hold> unpaidBefore(Instant time);
+
+    Holds holds();
 
     /// @param held the number of holds that have units
-    /// @param expiring how many of those expire soon
-    /// @param overdue how many of those have expired without being released
     /// @param waiting the number of backorders
     /// @param waitingSince when the first of them joined
-    record Holds(
-            long held, long expiring, long overdue, long waiting, @Nullable Instant waitingSince) {}
+    record Holds(long held, long waiting, @Nullable Instant waitingSince) {}
 
     /// Locks the stock and returns the version of the next event about the product.
     long nextVersion(ProductId productId);

@@ -6,8 +6,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import org.springframework.stereotype.Component;
 
-/// Ends expired holds, ends expired waits, and fills backorders, also for products that no order
-/// requests. The available units do not depend on it, because an expired hold does not count.
+/// Ends expired waits and fills backorders, also for products that no order requests.
 @Component
 class StockSweepJob implements PollingJob {
 
@@ -38,14 +37,7 @@ class StockSweepJob implements PollingJob {
 
     @Override
     public String dueCondition() {
-        return """
-        exists (select from stock s
-                where s.missing > 0
-                   or s.waiting > 0
-                   or s.held > 0
-                      and (select min(expires_at) from stock_hold
-                           where product_id = s.product_id and state = 'HELD') <= :now)
-        """;
+        return "exists (select from stock where missing > 0 or waiting > 0)";
     }
 
     @Override

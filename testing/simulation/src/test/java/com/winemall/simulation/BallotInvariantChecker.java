@@ -89,13 +89,11 @@ final class BallotInvariantChecker {
                 .forEach(it -> staffInvolvedIn(it, "an account change"));
     }
 
-    /// Only an outage at the deadline, which outlasts the stock hold, lets such an order expire.
-    void staffDecideAboutTransfer(Order order) {
+    void staffDecideAboutTransfer(Order order, Instant firstDeadline) {
         require(
-                order.status() != OrderStatus.TIMEOUT || orders.hasLostItsHold(order.id()),
+                order.status() != OrderStatus.TIMEOUT,
                 order.id() + " has expired before staff decided about its transfer");
-        if (order.status().awaitsPayment()
-                && orders.now().isAfter(order.offlinePayment().keptUntil().plusSeconds(60))) {
+        if (order.status().awaitsPayment() && orders.now().isAfter(firstDeadline.plusSeconds(60))) {
             occurred.add("kept for a transfer");
         }
     }

@@ -43,7 +43,7 @@ final class CalendarActions {
         }
     }
 
-    /// The polling jobs go on after a data loss. In an outage nothing runs, and the holds expire.
+    /// The polling jobs go on after a data loss. In an outage nothing runs.
     private static void stopSelling(ActionContext context) {
         var shop = context.shop();
         int hours = context.oneOf(List.of(2, 6, 30, 100));

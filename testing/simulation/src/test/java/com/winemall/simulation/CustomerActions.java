@@ -305,8 +305,8 @@ final class CustomerActions {
     }
 
     private static void requestExtension(ActionContext context) {
-        if (context.change(it -> it.extension().request())
-                instanceof ExtensionRules.Outcome.ReplyPending) {
+        if (context.change(it -> it.extension().request(false))
+                instanceof ExtensionRules.Outcome.Extended) {
             context.log(
                     "%s asks for more time to pay %s.", context.notes().customer, context.notes());
         }

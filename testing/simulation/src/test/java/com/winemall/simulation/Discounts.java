@@ -76,11 +76,6 @@ final class Discounts {
         boolean hasPair = PAIR.parts().stream().allMatch(part -> wines.contains(part.productId()));
         var terms = new PriceTerms(List.of(), RULES, hasPair ? List.of(PAIR) : List.of());
         return new StockReply.StockReserved(
-                it.commandId(),
-                it.orderId(),
-                it.lines(),
-                it.fromBackorder(),
-                it.heldUntil(),
-                terms);
+                it.commandId(), it.orderId(), it.lines(), it.fromBackorder(), terms);
     }
 }

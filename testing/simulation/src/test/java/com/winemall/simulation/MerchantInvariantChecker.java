@@ -414,7 +414,10 @@ final class MerchantInvariantChecker {
                     DEADLINES,
                     "The shop has cancelled %s before the day that staff have promised.",
                     notes);
-            if (order.progress().reason() == CancelReason.OVERDUE && chargedBack(notes) == 0) {
+            boolean isUnpaid = isMissed && order.handover().pickup() == null;
+            if (order.progress().reason() == CancelReason.OVERDUE
+                    && !isUnpaid
+                    && chargedBack(notes) == 0) {
                 requireTime(
                         notes.timeToAct(OrderStatus.READY),
                         SimulatedShop.TIME_TO_COLLECT,
@@ -422,13 +425,13 @@ final class MerchantInvariantChecker {
                                 ? "The shop has cancelled %s as not collected."
                                 : "The shop has cancelled %s as not collected, while it was on hold.",
                         notes);
-            } else if (order.status() == OrderStatus.TIMEOUT && order.offlinePayment() != null) {
+            } else if (isUnpaid && order.offlinePayment() != null) {
                 requireTime(
                         notes.timeToAct(OrderStatus.NOTPAYED),
                         MoneyActions.TIME_TO_PAY,
                         "The shop has stopped waiting for the money of %s.",
                         notes);
-            } else if (order.status() == OrderStatus.TIMEOUT
+            } else if (isUnpaid
                     && List.of(
                                     OrderOrigin.STAFF,
                                     OrderOrigin.ALLOCATION_REQUEST,

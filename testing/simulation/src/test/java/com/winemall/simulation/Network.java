@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Delivers messages: some are lost, duplicated, late or out of order, and the broker may be down
-/// for longer than a hold. Processes may crash at any commit; then the message is redelivered.
+/// for longer than a payment window. Processes may crash at any commit; then the message is
+/// redelivered.
 final class Network {
 
     private final Random random;
@@ -26,8 +28,7 @@ final class Network {
     private final Consumer<Message> observers;
 
     private final Duration watermarkLag;
-    private Instant brokerDies = Instant.MAX;
-    private Instant brokerIsBack = Instant.MAX;
+    private final List<Downtime> downtimes = new ArrayList<>();
     private Instant now;
     private long sequence;
 
@@ -49,8 +50,12 @@ final class Network {
 
     /// The broker is down in between.
     void brokerIsDown(Instant from, Duration length) {
-        brokerDies = from;
-        brokerIsBack = from.plus(length);
+        downtimes.add(new Downtime(_ -> true, from, from.plus(length)));
+    }
+
+    /// The service consumes nothing in between.
+    void isDown(SimulatedService service, Instant from, Duration length) {
+        downtimes.add(new Downtime(service::equals, from, from.plus(length)));
     }
 
     Instant now() {
@@ -144,9 +149,11 @@ final class Network {
     }
 
     private void deliver(SimulatedService to, Message message) {
-        if (!now.isBefore(brokerDies) && now.isBefore(brokerIsBack)) {
-            at(brokerIsBack.plus(some(500)), () -> deliver(to, message));
-            return;
+        for (var down : downtimes) {
+            if (down.affects.test(to) && !now.isBefore(down.from) && now.isBefore(down.until)) {
+                at(down.until.plus(some(500)), () -> deliver(to, message));
+                return;
+            }
         }
         switch (crash()) {
             case NONE -> {
@@ -187,6 +194,8 @@ final class Network {
         }
         return Duration.ofMillis(1 + random.nextInt(withFaults ? 400 : 20));
     }
+
+    private record Downtime(Predicate<SimulatedService> affects, Instant from, Instant until) {}
 
     private enum Crash {
         NONE,

@@ -57,12 +57,9 @@ class PlaceOrderSimulation {
                     "PAYMENT_TIMEOUT, refunded",
                     "CUSTOMER_REQUEST",
                     "CUSTOMER_REQUEST, refunded",
-                    // The hold expired during the payment.
-                    "STOCK_LOST, voided",
-                    // The same with a provider that charges at once.
-                    "STOCK_LOST, refunded",
-                    // Before the payment, and after a failed capture.
+                    // The saga was slow, and the customer did not pay afterwards.
                     "OVERDUE",
+                    // The capture failed.
                     "OVERDUE, voided",
                     // Not collected.
                     "OVERDUE, refunded",

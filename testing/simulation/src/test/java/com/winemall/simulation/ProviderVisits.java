@@ -94,7 +94,11 @@ final class ProviderVisits {
             var first =
                     graceEnds.computeIfAbsent(
                             order.id(),
-                            _ -> order.deadline().paymentDueAt().plus(GracePeriod.LENGTH));
+                            _ ->
+                                    order.stateBefore()
+                                            .deadline()
+                                            .paymentDueAt()
+                                            .plus(GracePeriod.LENGTH));
             require(!end.isAfter(first), order.id(), "got a longer or second grace period");
         }
         if (hasLeft(order.id())

@@ -104,7 +104,7 @@ final class SaleWorld {
         sale = new SimulatedSale(network, orders, stock, planOffer(kind), this::afterTransaction);
         ballotInvariants = new BallotInvariantChecker(sale, orders);
         stock.repliesTo(orchestrator, sale);
-        orders.sendsTo(orchestrator, stock);
+        orders.sendsTo(orchestrator);
     }
 
     private Offer planOffer(SaleKind kind) {

@@ -7,7 +7,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.reply.AllotmentReply;
-import com.winemall.contracts.reply.ExtensionReply;
+import com.winemall.contracts.reply.CustomerNotified;
 import com.winemall.contracts.reply.ShortageChanged;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.billing.AdjustmentId;
@@ -19,7 +19,6 @@ import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.orders.core.payments.Charge;
 import com.winemall.order.orders.core.payments.DuplicatePayment;
 import com.winemall.order.orders.core.payments.Payment;
-import com.winemall.order.orders.core.payments.PaymentExtension;
 import com.winemall.order.orders.core.payments.PaymentProvider.Intent;
 import com.winemall.order.orders.core.payments.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.payments.PaymentSteps;
@@ -69,7 +68,7 @@ final class SimulatedOrders implements SimulatedService {
     private final Map<OrderId, Order> orders = new LinkedHashMap<>();
     private final Map<OrderId, List<LineItem>> linesOrdered = new HashMap<>();
     private final Map<OrderId, Payment> payments = new LinkedHashMap<>();
-    private final Map<OrderId, PaymentExtension> extensions = new LinkedHashMap<>();
+
     private final Map<AdjustmentId, Adjustment> adjustments = new LinkedHashMap<>();
     private final Map<UUID, Refund> refunds = new LinkedHashMap<>();
     private final Map<OrderId, DuplicatePayment> duplicatePayments = new LinkedHashMap<>();
@@ -93,13 +92,17 @@ final class SimulatedOrders implements SimulatedService {
     /// As the table `staff_involvement`, for orders that had not ended.
     private final Set<OrderId> staffInvolved = new HashSet<>();
 
+    /// If false, the caller sends a [CustomerNotified] for each unattended order.
+    boolean emailsAtOnce = true;
+
     private OrderSettings settings;
+    private Supplier<Instant> reachableUntil = this::now;
     private Supplier<ClosedDays> calendar = () -> ClosedDays.NONE;
     private Consumer<OrderEvent> emailSender = _ -> {};
     private BiConsumer<OrderId, Message> listener = (_, _) -> {};
     private Consumer<Order> trigger = _ -> {};
     private SimulatedService orchestrator;
-    private SimulatedService stock;
+
     private int ids;
 
     /// @param observer a listener for order status changes
@@ -116,13 +119,17 @@ final class SimulatedOrders implements SimulatedService {
         this.observer = observer;
     }
 
-    void sendsTo(SimulatedService saga, SimulatedService productService) {
+    void sendsTo(SimulatedService saga) {
         orchestrator = saga;
-        stock = productService;
     }
 
     void useCalendar(Supplier<ClosedDays> holidays) {
         calendar = holidays;
+    }
+
+    /// As `StopTracker.reachableUntil`.
+    void enforcesDeadlinesUntil(Supplier<Instant> time) {
+        reachableUntil = time;
     }
 
     void emailsWith(Consumer<OrderEvent> notificationService) {
@@ -185,12 +192,6 @@ final class SimulatedOrders implements SimulatedService {
         return staffInvolved.contains(id);
     }
 
-    /// Returns whether product-service has rejected the order's last extension.
-    boolean hasLostItsHold(OrderId id) {
-        return extensions.containsKey(id)
-                && extensions.get(id).status() == PaymentExtension.Status.REJECTED;
-    }
-
     /// As `GuestOrderService`, which locks all orders of the guest.
     Following claim(OrderId id, CustomerId account) {
         var guest = orders.get(id).customerId();
@@ -216,17 +217,17 @@ final class SimulatedOrders implements SimulatedService {
 
     private Following apply(Message message) {
         return switch (message) {
-            // The email to a winner leaves at once.
-            case OrderOutcome.OrderCompleted win when win.won() != null ->
-                    change(
-                            win.orderId(),
-                            it -> {
-                                it.apply(win);
-                                it.deadlines().winnerNotified(now());
-                            });
+            case OrderOutcome.OrderCompleted offer
+                    when offer.unattended() != null && emailsAtOnce ->
+                    change(offer.orderId(), it -> it.apply(offer))
+                            .and(
+                                    change(
+                                            offer.orderId(),
+                                            it -> it.lostTime().customerNotified(now())));
+            case CustomerNotified report ->
+                    change(report.orderId(), it -> it.lostTime().customerNotified(report.at()));
             case OrderOutcome outcome -> change(outcome.orderId(), it -> it.apply(outcome));
-            case ExtensionReply reply ->
-                    change(reply.orderId(), it -> it.extension().applyReply(reply));
+
             // A World has only an allotment, without a sale that could shrink.
             case AllotmentReply.AllotmentSoldAtPos _ -> Following.nothing();
             case ShortageChanged report -> shortageChanged(report);
@@ -300,7 +301,7 @@ final class SimulatedOrders implements SimulatedService {
                     order.status() == OrderStatus.NOTPAYED || order.status() == OrderStatus.READY;
             if (isDue(
                     order.progress().dueAt(),
-                    isDeadline ? now : now.minus(network.watermarkLag()))) {
+                    isDeadline ? reachableUntil.get() : now.minus(network.watermarkLag()))) {
                 due.add(order);
             }
         }
@@ -416,7 +417,6 @@ final class SimulatedOrders implements SimulatedService {
         var sources =
                 new OrderBatch.Sources(
                         _ -> payments.values(),
-                        _ -> extensions.values(),
                         _ -> adjustments.values(),
                         _ -> refunds.values(),
                         _ -> disputes.values(),
@@ -466,7 +466,7 @@ final class SimulatedOrders implements SimulatedService {
             refunds.put(refund.id(), refund);
             leases.remove(refund.id());
         }
-        batch.changedExtensions().forEach(it -> extensions.put(it.orderId(), it));
+
         batch.changedAdjustments().forEach(it -> adjustments.put(it.id(), it));
 
         batch.duplicatePayments().forEach(it -> duplicatePayments.put(it.orderId(), it));
@@ -484,7 +484,7 @@ final class SimulatedOrders implements SimulatedService {
                         !(event instanceof OrderEvent.PaymentRequestRevised
                                 || event instanceof OrderEvent.OrderEmailCorrected))
                 .forEach(event -> following.throughOutbox(orchestrator, event));
-        batch.commands().forEach(command -> following.throughOutbox(stock, command));
+
         batch.requestedPaymentSteps()
                 .forEach(it -> following.calling(() -> call(it, PaymentSteps::next)));
         batch.requestedRefunds().forEach(refund -> following.calling(() -> call(refund)));

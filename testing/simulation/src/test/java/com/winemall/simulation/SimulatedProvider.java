@@ -161,6 +161,7 @@ final class SimulatedProvider {
                     () -> {
                         if (account.money == IntentStatus.AUTHORIZED) {
                             account.release();
+                            account.wasDropped = true;
                         }
                     });
         }
@@ -280,6 +281,11 @@ final class SimulatedProvider {
         return TIMEOUT.reason().equals(error) || UNAVAILABLE.reason().equals(error);
     }
 
+    /// Returns whether the card's issuer has dropped the order's authorisation.
+    boolean hasDropped(OrderId order) {
+        return accountOf(order).wasDropped;
+    }
+
     Account accountOf(OrderId order) {
         return accounts.computeIfAbsent(order, _ -> new Account());
     }
@@ -312,6 +318,7 @@ final class SimulatedProvider {
         private long amount;
         private int attempt;
         private boolean isProcessing;
+        private boolean wasDropped;
 
         private void capture(long taken) {
             money = IntentStatus.CAPTURED;

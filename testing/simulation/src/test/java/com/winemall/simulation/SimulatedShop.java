@@ -140,7 +140,7 @@ final class SimulatedShop {
         stock.knowsSentOrders(id -> orders.get(id).status().isDispatched());
         stock.repliesTo(orchestrator, new OrderReplies());
         coupons.repliesTo(orchestrator);
-        orders.sendsTo(orchestrator, stock);
+        orders.sendsTo(orchestrator);
         orders.emailsWith(unreadEmails::add);
         orders.useCalendar(this::closedDays);
     }

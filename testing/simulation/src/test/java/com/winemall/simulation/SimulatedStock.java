@@ -9,7 +9,6 @@ import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.AllotmentCommand;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
-import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.StockCommand;
 import com.winemall.product.stock.core.Allotment;
 import com.winemall.product.stock.core.Earmark;
@@ -127,7 +126,7 @@ final class SimulatedStock implements SimulatedService {
                 case StockCommand command ->
                         following.then(
                                 orchestrator, Discounts.attach(command, batch.handle(command)));
-                case ExtendHold command -> following.then(orders, batch.handle(command));
+
                 case AllotmentCommand command -> following.then(orders, batch.handle(command));
                 default -> throw new Violation("product-service got " + message);
             }
@@ -202,11 +201,10 @@ final class SimulatedStock implements SimulatedService {
                 .toList();
     }
 
-    /// Loading a batch ends holds and waits that have expired.
+    /// Loading a batch ends waits that have expired.
     Following tick() {
-        var now = now();
         for (var hold : holds.values()) {
-            if (hold.state() instanceof State.Backordered || hasExpired(hold, now)) {
+            if (hold.state() instanceof State.Backordered) {
                 return transaction((_, _) -> {});
             }
         }
@@ -252,20 +250,12 @@ final class SimulatedStock implements SimulatedService {
 
     /// As `JdbcStockRepository.load`.
     private StockBatch load() {
-        var now = now();
-        var expired =
-                holds.values().stream()
-                        .filter(hold -> hasExpired(hold, now))
-                        .map(SimulatedStock::expired)
-                        .toList();
-        expired.forEach(this::store);
         return new StockBatch(
-                now,
+                now(),
                 stocks.values().stream().map(this::load).toList(),
                 Stream.concat(allotments.values().stream(), rejections.stream()).toList(),
                 earmarks.values(),
-                holds.values(),
-                expired);
+                holds.values());
     }
 
     private Stock load(Stock stock) {
@@ -295,24 +285,6 @@ final class SimulatedStock implements SimulatedService {
                             .toList());
         }
         return loaded;
-    }
-
-    private static boolean hasExpired(Hold hold, Instant now) {
-        return hold.state() instanceof State.Held(var until) && !now.isBefore(until);
-    }
-
-    private static Hold expired(Hold it) {
-        return new Hold(
-                it.orderId(),
-                it.productId(),
-                it.commandId(),
-                it.customerId(),
-                it.saleId(),
-                it.quantity(),
-                it.title(),
-                it.unitPrice(),
-                it.isBackorder(),
-                new State.Expired(((State.Held) it.state()).expiresAt()));
     }
 
     private void checkCounters(Stock stock) {

@@ -626,9 +626,8 @@ final class StaffActions {
     private static void giveMoreTime(ActionContext context) {
         int days = context.between(1, 30);
         var until = context.shop().now().plus(Duration.ofDays(days));
-        var outcome = context.change(it -> it.deadlines().extendTo(until));
-        if (outcome instanceof ExtensionRules.Outcome.Extended
-                || outcome instanceof ExtensionRules.Outcome.ReplyPending) {
+        var outcome = context.change(it -> it.extension().extendTo(until));
+        if (outcome instanceof ExtensionRules.Outcome.Extended) {
             context.log(
                     "The office moves the deadline of %s to day %d.",
                     context.notes(), context.shop().day() + days);

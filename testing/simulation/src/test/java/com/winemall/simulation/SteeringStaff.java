@@ -26,6 +26,7 @@ import com.winemall.simulation.SimulatedService.Following;
 import com.winemall.starter.web.Caller;
 import com.winemall.tokens.Role;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -100,8 +101,7 @@ record SteeringStaff(
                 USER,
                 order.id(),
                 it -> {
-                    if (it.deadlines().extendTo(later)
-                            instanceof ExtensionRules.Outcome.ReplyPending) {
+                    if (it.extension().extendTo(later) instanceof ExtensionRules.Outcome.Extended) {
                         invariants.staffInvolvedIn(order, "a deadline");
                     }
                 });
@@ -139,23 +139,24 @@ record SteeringStaff(
         if (orders.get(order.id()).offlinePayment() != null) {
             orders.matchTransfer(order.id());
             invariants.staffInvolvedIn(order, "a bank statement");
-            network.after(network.some(120_000), () -> decide(order.id()));
+            var deadline = orders.get(order.id()).deadline().paymentDueAt();
+            network.after(network.some(120_000), () -> decide(order.id(), deadline));
         }
         return following;
     }
 
     /// Retries the request until order-service has committed it.
-    private void decide(OrderId id) {
+    private void decide(OrderId id, Instant firstDeadline) {
         if (orders.withMatchedTransfer.contains(id)) {
             network.act(() -> {
-                invariants.staffDecideAboutTransfer(orders.get(id));
+                invariants.staffDecideAboutTransfer(orders.get(id), firstDeadline);
                 orders.withMatchedTransfer.remove(id);
                 boolean isDismissed = random.nextInt(3) > 0;
                 return isDismissed
                         ? Following.nothing()
                         : orders.change(USER, id, it -> record(it, it.order().total()));
             });
-            network.after(Duration.ofSeconds(1), () -> decide(id));
+            network.after(Duration.ofSeconds(1), () -> decide(id, firstDeadline));
         }
     }
 

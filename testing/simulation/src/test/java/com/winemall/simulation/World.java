@@ -79,7 +79,6 @@ final class World {
 
     static final SagaTimes TIMES =
             new SagaTimes(
-                    Duration.ofSeconds(30),
                     Duration.ofSeconds(8),
                     Duration.ofSeconds(2),
                     Duration.ofSeconds(10),
@@ -177,7 +176,7 @@ final class World {
         orders.triggers(this::orderChanged);
         stock.repliesTo(orchestrator, orders);
         coupons.repliesTo(orchestrator);
-        orders.sendsTo(orchestrator, stock);
+        orders.sendsTo(orchestrator);
     }
 
     /// @throws Violation if an invariant is broken
@@ -187,7 +186,7 @@ final class World {
             plan(START.plus(network.some(120_000)), this::placeRandomOrder);
         }
         if (random.nextInt(4) == 0) {
-            // Often longer than a hold.
+            // Often longer than a payment window.
             network.brokerIsDown(START.plus(network.some(120_000)), network.some(200_000));
         }
         if (random.nextInt(4) == 0) {
@@ -322,7 +321,7 @@ final class World {
                 it ->
                         it.adjustments()
                                 .refund(new AdjustOrder(oneBottle, null, "broken", null, false)));
-        perhaps(20, 70, id, it -> it.extension().request());
+        perhaps(20, 70, id, it -> it.extension().request(false));
         perhaps(20, 200, id, it -> it.shipping().pack());
         perhaps(25, 200, id, it -> it.shipping().ship(new Shipment("Vine Post", "1")));
         perhaps(40, 300, id, it -> it.shipping().deliver());
@@ -422,7 +421,7 @@ final class World {
             perhaps(100, 65, () -> leavesForProvider(id));
             // Attempts to renew the grace period.
             perhaps(50, 240, id, it -> it.payment().providerPopupOpened());
-            perhaps(50, 240, id, it -> it.extension().request());
+            perhaps(50, 240, id, it -> it.extension().request(false));
             return;
         }
         int kind = random.nextInt(100);

@@ -53,6 +53,8 @@ public sealed interface OrderEvent extends Message {
     ///   code
     /// @param agreedPriceTerms the price terms of the lapsed order that this one reinstates;
     ///   otherwise absent
+    /// @param unattended true if the order was placed while its customer may be away, and otherwise
+    ///   absent
     @RecordBuilder
     record OrderPlaced(
             OrderId orderId,
@@ -71,7 +73,8 @@ public sealed interface OrderEvent extends Message {
             String zone,
             @Nullable Boolean won,
             @Nullable PriceRequest priceRequest,
-            @Nullable PriceTerms agreedPriceTerms)
+            @Nullable PriceTerms agreedPriceTerms,
+            @Nullable Boolean unattended)
             implements OrderEvent, OrderEventOrderPlacedBuilder.With {
         public OrderPlaced {
             lines = List.copyOf(lines);
@@ -105,8 +108,7 @@ public sealed interface OrderEvent extends Message {
     /// The payment deadline was extended.
     ///
     /// @param paymentDueAt the new deadline
-    /// @param heldUntil when the stock hold expires
-    record PaymentExtended(OrderId orderId, long version, Instant paymentDueAt, Instant heldUntil)
+    record PaymentExtended(OrderId orderId, long version, Instant paymentDueAt)
             implements OrderEvent {}
 
     /// The customer has gone to the payment provider's page, which postpones the payment request
@@ -116,8 +118,8 @@ public sealed interface OrderEvent extends Message {
     record PaymentPageOpened(OrderId orderId, long version, Instant openedAt, Instant paymentDueAt)
             implements OrderEvent {}
 
-    /// The customer will pay at pick-up or by transfer, and the stock is held until the deadline.
-    /// Resent if the customer changes the payment method.
+    /// The customer will pay at pick-up or by transfer. Resent if the customer changes the payment
+    /// method.
     ///
     /// @param amount the outstanding balance, in minor units
     /// @param code the pick-up code shown by the customer at the counter; it and the store are
@@ -155,6 +157,8 @@ public sealed interface OrderEvent extends Message {
     /// @param discount the discount on these lines, in minor units
     /// @param savings the automatic discounts and the savings of mixed cases, which are part of
     ///   `discount`; absent if there are none
+    /// @param afterOutage true if the deadline has moved because the shop could not take payments,
+    ///   and otherwise absent
     record PaymentRequestRevised(
             OrderId orderId,
             long version,
@@ -167,7 +171,8 @@ public sealed interface OrderEvent extends Message {
             Instant revisedAt,
             List<PricedLine> lines,
             long discount,
-            @Nullable List<NamedSaving> savings)
+            @Nullable List<NamedSaving> savings,
+            @Nullable Boolean afterOutage)
             implements OrderEvent {
         public PaymentRequestRevised {
             lines = List.copyOf(lines);

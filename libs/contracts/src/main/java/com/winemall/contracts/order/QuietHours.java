@@ -15,9 +15,6 @@ public final class QuietHours {
     private static final LocalTime END = LocalTime.of(9, 0);
     private static final Duration LONG = Duration.ofHours(1);
 
-    /// This includes the hour that is added when summer time ends.
-    private static final Duration NIGHT_MAX = Duration.ofHours(12);
-
     private QuietHours() {}
 
     /// Returns the end of the window, or 9:00 if a long window would end at night.
@@ -27,11 +24,6 @@ public final class QuietHours {
         return night == null || !isLong(window)
                 ? end
                 : night.plusDays(1).atTime(END).atZone(zone).toInstant();
-    }
-
-    /// Returns the most that [#deadline] can make of the window.
-    public static Duration longest(Duration window) {
-        return isLong(window) ? window.plus(NIGHT_MAX) : window;
     }
 
     /// Returns the given time if it is by day, and otherwise 21:00 before that night.

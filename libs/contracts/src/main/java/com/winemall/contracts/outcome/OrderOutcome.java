@@ -45,6 +45,8 @@ public sealed interface OrderOutcome extends Message {
     /// @param won true if the order was won in a ballot, and otherwise absent
     /// @param priceTerms the terms whose savings are part of the discount; absent if there are none
     /// @param promoCodeEligibleProductIds the wines that the promo code discounts; absent for all
+    /// @param unattended true if the customer learns of the order by email, so that the payment
+    ///   window starts when that is sent; otherwise absent
     record OrderCompleted(
             OrderId orderId,
             long version,
@@ -60,7 +62,8 @@ public sealed interface OrderOutcome extends Message {
             @Nullable SaleId saleId,
             @Nullable Boolean won,
             @Nullable PriceTerms priceTerms,
-            @Nullable List<ProductId> promoCodeEligibleProductIds)
+            @Nullable List<ProductId> promoCodeEligibleProductIds,
+            @Nullable Boolean unattended)
             implements OrderOutcome {
         public OrderCompleted {
             lines = List.copyOf(lines);

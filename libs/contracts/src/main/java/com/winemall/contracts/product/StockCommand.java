@@ -9,7 +9,6 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.pricing.PriceRequest;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +26,9 @@ public sealed interface StockCommand extends ProductCommand {
         return orderId().toString();
     }
 
-    /// Reserve all lines of the order, or none.
+    /// Reserve all lines of the order, or none. The hold lasts until the saga commits or releases
+    /// it.
     ///
-    /// @param holdFor the duration of the hold if the units are in stock now
-    /// @param holdForAfterBackorder the duration of the hold once a backorder is filled
     /// @param waitUntil when the order leaves the backorder queue without stock
     /// @param priceRequest what the reply's price terms depend on; absent if it needs none
     record ReserveStock(
@@ -40,8 +38,6 @@ public sealed interface StockCommand extends ProductCommand {
             List<OrderLine> lines,
             WhenOutOfStock whenOutOfStock,
             @Nullable SaleId saleId,
-            Duration holdFor,
-            Duration holdForAfterBackorder,
             Instant waitUntil,
             @Nullable PriceRequest priceRequest)
             implements StockCommand {

@@ -5,7 +5,7 @@ import com.winemall.contracts.Message;
 
 /// The reply to a command of order-service, or a notification about its sales and orders.
 public sealed interface OrderReply extends Message
-        permits AllotmentReply, ExtensionReply, ShortageChanged, WinnerNotified {
+        permits AllotmentReply, ShortageChanged, CustomerNotified {
 
     CommandId commandId();
 }

@@ -18,7 +18,6 @@ public sealed interface StockReply extends SagaReply {
     /// All lines of the order are reserved.
     ///
     /// @param fromBackorder whether the order was backordered
-    /// @param heldUntil when the hold expires
     /// @param priceTerms the discounts and mixed cases that apply; absent if there are none, and
     ///   the order neither has a promo code nor was backordered
     record StockReserved(
@@ -26,7 +25,6 @@ public sealed interface StockReply extends SagaReply {
             OrderId orderId,
             List<PricedLine> lines,
             boolean fromBackorder,
-            Instant heldUntil,
             @Nullable PriceTerms priceTerms)
             implements StockReply {
         public StockReserved {
@@ -69,7 +67,7 @@ public sealed interface StockReply extends SagaReply {
     record HoldAdjusted(CommandId commandId, OrderId orderId, long orderVersion)
             implements StockReply {}
 
-    /// The stock cannot be committed: the hold expired or does not exist.
+    /// The stock cannot be committed: the order has no hold, as after a data loss.
     record StockCommitRejected(CommandId commandId, OrderId orderId) implements StockReply {}
 
     /// Units that were held for the unpaid order have been sold at the POS. This is sent at once

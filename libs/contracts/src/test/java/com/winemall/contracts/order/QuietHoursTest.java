@@ -28,9 +28,7 @@ class QuietHoursTest {
     void only_a_short_time_ends_at_night(LocalDateTime from, Duration window, LocalDateTime end) {
         var deadline = QuietHours.deadline(at(from), window, BERLIN);
 
-        assertThat(deadline)
-                .isEqualTo(at(end))
-                .isBeforeOrEqualTo(at(from).plus(QuietHours.longest(window)));
+        assertThat(deadline).isEqualTo(at(end));
     }
 
     @ParameterizedTest

@@ -7,6 +7,7 @@ import org.springframework.context.annotation.Import;
 @AutoConfiguration
 @Import({
     AmountLookupController.class,
+    GatewayPresence.class,
     SettingsReadModel.class,
     SettingsReadModelController.class,
     SettingsListener.class,

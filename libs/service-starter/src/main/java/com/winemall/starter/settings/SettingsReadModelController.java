@@ -16,15 +16,23 @@ import org.springframework.web.bind.annotation.RestController;
 class SettingsReadModelController {
 
     private final SettingsReadModel readModel;
+    private final GatewayPresence gateways;
 
-    SettingsReadModelController(SettingsReadModel readModel) {
+    SettingsReadModelController(SettingsReadModel readModel, GatewayPresence gateways) {
         this.readModel = readModel;
+        this.gateways = gateways;
     }
 
     /// Responds with 204 unless this instance knows a version after the given one.
+    ///
+    /// @param serving whether the gateway can serve customers
     @RolesAllowed(AccessRules.SERVICE)
     @GetMapping("/shop-settings")
-    ResponseEntity<byte[]> newer(@RequestParam long after) {
+    ResponseEntity<byte[]> newer(
+            @RequestParam long after, @RequestParam(defaultValue = "false") boolean serving) {
+        if (serving) {
+            gateways.seen();
+        }
         return readModel
                 .documentAfter(after)
                 .map(it ->

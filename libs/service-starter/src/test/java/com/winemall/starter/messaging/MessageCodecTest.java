@@ -14,7 +14,6 @@ import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.product.StockCommand.CommitStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.topic.Topics;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +45,6 @@ class MessageCodecTest {
                         List.of(new OrderLine(new ProductId(ID), 3)),
                         WhenOutOfStock.BACKORDER,
                         new SaleId(ID),
-                        Duration.ofMinutes(6),
-                        Duration.ofMinutes(7),
                         NOW,
                         null);
         var outgoing =

@@ -81,6 +81,5 @@ public sealed interface Fact {
     /// @param kinds the kinds of the order's emails, whether sent or not
     record OrderEmails(UUID orderId, Set<String> kinds, Instant since) implements Fact {}
 
-    record SagaFact(UUID orderId, SagaState state, Instant since, @Nullable Instant heldUntil)
-            implements Fact {}
+    record SagaFact(UUID orderId, SagaState state, Instant since) implements Fact {}
 }

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// A cross-service invariant that must hold for every order.
 ///
 /// @param needs the facts it is about, besides the saga
-/// @param test a function that returns an order's violation, or null. It ignores holds that expire
-///   before the given instant
+/// @param test a function that returns an order's violation, or null. The instant is the end of the
+///   rule's grace period
 public record OrderRule(
         AuditRule id, Set<FactSource> needs, BiFunction<Facts, Instant, @Nullable String> test) {
 
@@ -33,7 +33,7 @@ public record OrderRule(
                     new OrderRule(
                             AuditRule.PAYABLE_ORDER_HAS_STOCK,
                             Set.of(FactSource.ORDERS, FactSource.HOLDS),
-                            OrderRule::payableWithoutStock),
+                            (facts, _) -> payableWithoutStock(facts)),
                     new OrderRule(
                             AuditRule.PAID_ORDER_HAS_STOCK,
                             Set.of(FactSource.ORDERS, FactSource.HOLDS),
@@ -125,14 +125,9 @@ public record OrderRule(
                 : null;
     }
 
-    /// A hold that is about to expire does not count: the order will time out.
-    private static @Nullable String payableWithoutStock(Facts facts, Instant horizon) {
+    private static @Nullable String payableWithoutStock(Facts facts) {
         var saga = facts.saga();
-        return saga != null
-                        && saga.state() == SagaState.ORDER_COMPLETED
-                        && facts.hold() == null
-                        && saga.heldUntil() != null
-                        && saga.heldUntil().isAfter(horizon)
+        return saga != null && saga.state() == SagaState.ORDER_COMPLETED && facts.hold() == null
                 ? facts.orderId() + " is accepted, but holds no stock"
                 : null;
     }

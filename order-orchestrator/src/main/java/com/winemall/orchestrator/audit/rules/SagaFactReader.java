@@ -46,12 +46,11 @@ public class SagaFactReader {
                 queries.run(jdbc ->
                         jdbc.sql(
                                         """
-                                        select order_id, state, updated_at as since,
-                                               (reservation ->> 'heldUntil')::timestamptz as held_until
+                                        select order_id, state, updated_at as since
                                         from saga
                                         where order_id = any(array(select unnest(:ids::uuid[])))
                                         union all
-                                        select order_id, state, updated_at, null
+                                        select order_id, state, updated_at
                                         from archived_saga
                                         where order_id = any(array(select unnest(:ids::uuid[])))
                                         """)

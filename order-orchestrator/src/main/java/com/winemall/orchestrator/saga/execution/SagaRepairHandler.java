@@ -55,7 +55,7 @@ public class SagaRepairHandler {
             String actor) {
         var now = clock.instant();
         var saga = findOrStart(order, now);
-        var prices = new Reservation(lines, now, false, null, null);
+        var prices = new Reservation(lines, false, null, null);
         store(decider.repairAsPaid(saga, prices, discount, seenVersion, actor, now), now);
     }
 

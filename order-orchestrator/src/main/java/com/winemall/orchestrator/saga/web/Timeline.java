@@ -81,6 +81,7 @@ final class Timeline {
     private final Set<OrderEvent.OfflinePaymentRecorded> seenMoney = new HashSet<>();
     private final Set<Long> seenAdjustmentVersions = new HashSet<>();
     private final Set<Long> seenRefundVersions = new HashSet<>();
+    private boolean wasAuthorized;
     private boolean wasReady;
     private boolean hasCancellationEntry;
     private boolean hasReleaseEntry;
@@ -211,11 +212,13 @@ final class Timeline {
         switch (event) {
             case PaymentExtended it -> append(TimelineCode.PAYMENT_EXTENDED, it.paymentDueAt());
             case PaymentPageOpened _, PaymentRequestRevised _, OrderUpdated _ -> {}
-            case PaymentAuthorized _ ->
-                    append(
-                            isOffline
-                                    ? TimelineCode.OFFLINE_PAYMENT_ACCEPTED
-                                    : TimelineCode.PAYMENT_AUTHORIZED);
+            case PaymentAuthorized _ -> {
+                wasAuthorized = true;
+                append(
+                        isOffline
+                                ? TimelineCode.OFFLINE_PAYMENT_ACCEPTED
+                                : TimelineCode.PAYMENT_AUTHORIZED);
+            }
             case OrderPaid it -> {
                 paid = it.total();
                 append(
@@ -407,9 +410,13 @@ final class Timeline {
                 switch (reason) {
                     case CUSTOMER_REQUEST, PAYMENT_TIMEOUT, SOLD_AT_POS, AMOUNT_MISMATCH ->
                             "reason." + reason;
-                    // The order is overdue if it was not collected in time, or if order-service
-                    // could not capture the payment.
-                    case OVERDUE -> wasReady ? "pickup.missed" : "payment.expired";
+                    // The order was not collected, its payment could not be captured, or an outage
+                    // kept its
+                    // customer from paying.
+                    case OVERDUE ->
+                            wasReady
+                                    ? "pickup.missed"
+                                    : wasAuthorized ? "payment.expired" : "reason.OVERDUE";
                     case OPERATOR,
                             STOCK_OUT,
                             PROMO_CODE_REJECTED,

@@ -1,7 +1,6 @@
 package com.winemall.orchestrator.saga.web;
 
 import static com.winemall.orchestrator.saga.SagaFixtures.NOON;
-import static com.winemall.orchestrator.saga.SagaFixtures.TIMES;
 import static com.winemall.orchestrator.saga.SagaFixtures.anOrderWithCoupon;
 import static com.winemall.orchestrator.saga.SagaFixtures.reserved;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,8 +34,7 @@ class LoggedMessageTest {
                     /* pending= */ null,
                     /* dueAt= */ null,
                     /* lastRepliedCommand= */ null,
-                    new Saga.Reservation(
-                            reserved(anOrderWithCoupon(), NOON).lines(), NOON, false, null, null),
+                    new Saga.Reservation(reserved(anOrderWithCoupon()).lines(), false, null, null),
                     /* discount= */ 0,
                     /* promoCodeMinimum= */ null,
                     /* paymentDueAt= */ NOON,
@@ -46,10 +44,8 @@ class LoggedMessageTest {
                     /* version= */ 1);
 
     static Stream<Stage> stages() {
-        return new PlaceOrderSaga(TIMES)
-                .definitions().stream()
-                        .flatMap(it ->
-                                Stream.concat(it.stages().stream(), Stream.of(it.canceled())));
+        return PlaceOrderSaga.definitions().stream()
+                .flatMap(it -> Stream.concat(it.stages().stream(), Stream.of(it.canceled())));
     }
 
     @ParameterizedTest

@@ -1,7 +1,5 @@
 package com.winemall.orchestrator.saga.web;
 
-import static com.winemall.orchestrator.OtherServices.BUDGET_AND_MARGIN;
-import static com.winemall.orchestrator.OtherServices.UNATTENDED_PAYMENT_WINDOW;
 import static com.winemall.orchestrator.OtherServices.WINE;
 import static com.winemall.orchestrator.OtherServices.awaited;
 import static com.winemall.orchestrator.OtherServices.committed;
@@ -551,8 +549,8 @@ class TimelineIT {
         mall.reply("again", awaited(order, 3));
         mall.reply("nearer", awaited(order, 1));
         mall.awaitOutcomes(3, order, OrderBackordered.class);
-        var heldUntil = clock.instant().plus(UNATTENDED_PAYMENT_WINDOW).plus(BUDGET_AND_MARGIN);
-        mall.reply(mall.reserved(order, true, heldUntil));
+
+        mall.reply(mall.reserved(order, true));
         mall.awaitOutcome(order, OrderCompleted.class);
 
         assertThat(timeline(order, 5))
@@ -771,6 +769,22 @@ class TimelineIT {
                 .isEqualTo(List.of(2))
                 .jsonPath("$[*].amount")
                 .isEqualTo(List.of(60_000, 55_000, 1_000, 1_000));
+    }
+
+    @Test
+    void an_order_that_an_outage_has_cost_the_customer() {
+        var order = mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
+        mall.publish(
+                new OrderCancelRequested(
+                        order.orderId(), 4, CancelReason.OVERDUE, null, clock.instant(), null));
+        mall.awaitCommand(order, ReleaseStock.class);
+
+        assertThat(timeline(order, 4).getLast())
+                .isEqualTo(
+                        ended(
+                                "ORDER",
+                                "OVERDUE",
+                                "A problem on our side kept the order from being completed. Your reservation will be released."));
     }
 
     @Test

@@ -41,8 +41,10 @@ public class ShopCalendar {
                 .forEach(it -> periods.add(Period.holiday(it.from(), it.until())));
         var stops = stopTracker.current();
         stops.past().forEach(it -> periods.add(Period.stop(it.stoppedAt(), it.resumedAt())));
-        if (stops.ongoingSince() != null) {
-            periods.add(Period.ongoingStop(stops.ongoingSince(), clock.instant()));
+        var since = stops.ongoingSince();
+        if (since != null) {
+            var now = clock.instant();
+            periods.add(stops.goesOn() ? Period.ongoingStop(since, now) : Period.stop(since, now));
         }
         return new ClosedDays(periods);
     }

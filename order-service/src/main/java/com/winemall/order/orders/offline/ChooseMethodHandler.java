@@ -2,10 +2,7 @@ package com.winemall.order.orders.offline;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChangeService;
-import com.winemall.order.orders.OrderWatcherRegistry;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.core.order.OrderStatus;
-import com.winemall.order.orders.core.payments.PayOrder;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OfflinePaymentRules.Choice;
 import com.winemall.order.orders.limits.OrderLimitPolicy;
@@ -15,20 +12,18 @@ import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.LongHoldPolicy;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.starter.web.Caller;
-import com.winemall.starter.web.CommonProblem;
-import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Role;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
 
-/// Sets an order to be paid at pick-up or by transfer, and waits until its stock is held that long.
+/// Sets an order to be paid at pick-up or by transfer.
 @Component
 class ChooseMethodHandler {
 
     private final OrderRepository orders;
     private final OrderChangeService orderChanges;
-    private final OrderWatcherRegistry watchers;
+
     private final PaymentMethodPolicy paymentMethodPolicy;
     private final OrderLimitPolicy limits;
     private final LongHoldPolicy longHolds;
@@ -37,14 +32,13 @@ class ChooseMethodHandler {
     ChooseMethodHandler(
             OrderRepository orders,
             OrderChangeService orderChanges,
-            OrderWatcherRegistry watchers,
             PaymentMethodPolicy paymentMethodPolicy,
             OrderLimitPolicy limits,
             LongHoldPolicy longHolds,
             PayerListener payers) {
         this.orders = orders;
         this.orderChanges = orderChanges;
-        this.watchers = watchers;
+
         this.paymentMethodPolicy = paymentMethodPolicy;
         this.limits = limits;
         this.longHolds = longHolds;
@@ -63,7 +57,7 @@ class ChooseMethodHandler {
         if (isOwn(order, caller)) {
             payers.paying(order, caller.mailboxHash());
         }
-        return order.offline().awaitsLongerHold() ? awaitHold(order) : order;
+        return order;
     }
 
     private Order apply(LockedOrder locked, Choice choice, Caller caller) {
@@ -82,22 +76,6 @@ class ChooseMethodHandler {
                 .ifPresent(rejection -> {
                     throw OrderProblem.of(rejection);
                 });
-        return order;
-    }
-
-    private Order awaitHold(Order before) {
-        var order = watchers.awaitAndReload(before, it -> !it.offline().awaitsLongerHold());
-        if (order.offline().awaitsLongerHold()) {
-            throw new ProblemException(
-                    CommonProblem.SERVICE_UNAVAILABLE,
-                    "The stock hold has not been extended yet. Retry the request");
-        }
-        if (order.status().isEnded()) {
-            throw OrderProblem.of(
-                    order.status() == OrderStatus.TIMEOUT
-                            ? new PayOrder.Outcome.DeadlinePassed(order)
-                            : new PayOrder.Outcome.NotPayable(order));
-        }
         return order;
     }
 

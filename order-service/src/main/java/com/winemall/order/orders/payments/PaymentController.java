@@ -156,7 +156,16 @@ class PaymentController {
         return switch (provider.begin(charge, pageOf(order, request))) {
             case PaymentPage(var url, var parameters) ->
                     new PaymentSession(url, charge.amount(), parameters);
-            case NotProcessed _ -> throw OrderProblem.of(new Outcome.Unavailable(order));
+            case NotProcessed _ -> {
+                groupCommitter.change(
+                        order.id(),
+                        caller.id(),
+                        it -> {
+                            it.payment().providerUnavailable();
+                            return it.order();
+                        });
+                throw OrderProblem.of(new Outcome.Unavailable(order));
+            }
         };
     }
 

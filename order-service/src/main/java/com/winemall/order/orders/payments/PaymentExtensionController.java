@@ -3,6 +3,7 @@ package com.winemall.order.orders.payments;
 import static com.winemall.order.orders.web.OrderProblem.rejected;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.rules.ExtensionRules.Outcome;
 import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.CustomerAction;
@@ -11,7 +12,6 @@ import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.starter.web.Caller;
-import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
@@ -31,13 +31,13 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class PaymentExtensionController {
 
-    private final ExtendPaymentHandler extending;
+    private final OrderChangeService orderChanges;
     private final OrderRepository orders;
     private final LongHoldPolicy longHolds;
 
     PaymentExtensionController(
-            ExtendPaymentHandler extending, OrderRepository orders, LongHoldPolicy longHolds) {
-        this.extending = extending;
+            OrderChangeService orderChanges, OrderRepository orders, LongHoldPolicy longHolds) {
+        this.orderChanges = orderChanges;
         this.orders = orders;
         this.longHolds = longHolds;
     }
@@ -50,8 +50,7 @@ class PaymentExtensionController {
                     Extends `paymentDueAt` on the caller's order by one payment window, even if the
                     new deadline falls at night. Allowed ten times per order, and requires a
                     confirmed email address. Fails with `OTHERS_WAITING` if the wine has backorders or
-                    the order belongs to a sale. Returns 503 if product-service does not respond
-                    within 5 s; the deadline is then extended when it does.
+                    the order belongs to a sale.
                     """)
     @RolesAllowed("CUSTOMER")
     @CustomerAction
@@ -65,8 +64,15 @@ class PaymentExtensionController {
     })
     @PostMapping("/api/orders/{id}/payment-extensions")
     OrderView extend(Caller caller, @PathVariable UUID id) {
-        longHolds.requireConfirmedAddress(OrderAccess.asCustomer(orders, caller, id), caller);
-        return toView(id, extending.handle(new OrderId(id), caller.id()), caller);
+        var order = OrderAccess.asCustomer(orders, caller, id);
+        longHolds.requireConfirmedAddress(order, caller);
+        boolean hasBackorders = orders.hasBackordersForWinesOf(order);
+        var outcome =
+                orderChanges.change(
+                        order.id(),
+                        it -> it.customerId().equals(caller.id()),
+                        it -> it.extension().request(hasBackorders));
+        return toView(id, outcome, caller);
     }
 
     /// @param id the order ID
@@ -95,9 +101,10 @@ class PaymentExtensionController {
             Caller caller, @PathVariable UUID id, @Valid @RequestBody NewDeadline body) {
         longHolds.requireConfirmedAddress(
                 OrderAccess.asCustomerOrStaff(orders, caller, id), caller);
+        var until = body.until().truncatedTo(ChronoUnit.SECONDS);
         return toView(
                 id,
-                extending.extendTo(new OrderId(id), body.until().truncatedTo(ChronoUnit.SECONDS)),
+                orderChanges.change(new OrderId(id), it -> it.extension().extendTo(until)),
                 caller);
     }
 
@@ -124,10 +131,6 @@ class PaymentExtensionController {
                             OrderProblem.WRONG_STATUS,
                             "The order has no deadline that can be extended",
                             order);
-            case Outcome.ReplyPending _ ->
-                    throw new ProblemException(
-                            CommonProblem.SERVICE_UNAVAILABLE,
-                            "product-service has not replied yet; the deadline moves when it does");
         };
     }
 

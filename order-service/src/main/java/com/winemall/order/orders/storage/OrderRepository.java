@@ -14,6 +14,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderState;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.Payment;
+import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.refunds.ReturnedMoney;
 import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.starter.database.jdbc.RecordMapper;
@@ -179,17 +180,19 @@ public class OrderRepository {
     ///
     /// @param resendsDueBy the cut-off used instead of `now` for orders waiting on the saga rather
     ///   than a customer
-    public List<Order> lockDue(Instant now, Instant resendsDueBy, int max) {
+    public List<Order> lockDue(Instant deadlinesDueBy, Instant resendsDueBy, int max) {
         return jdbc.sql(
                         SELECT
                                 + """
-                                where due_at <= :now
-                                  and (status in ('NOTPAYED', 'READY') or due_at <= :resendsDueBy)
+                                where due_at <= greatest(:deadlinesDueBy::timestamptz, :resendsDueBy::timestamptz)
+                                  and due_at <= case when status in ('NOTPAYED', 'READY')
+                                                     then :deadlinesDueBy::timestamptz
+                                                     else :resendsDueBy::timestamptz end
                                 order by due_at
                                 limit :max
                                 for update skip locked
                                 """)
-                .param("now", utc(now))
+                .param("deadlinesDueBy", utc(deadlinesDueBy))
                 .param("resendsDueBy", utc(resendsDueBy))
                 .param("max", max)
                 .query(OrderRowMapper::order)
@@ -366,6 +369,19 @@ public class OrderRepository {
                 .param("max", max)
                 .query(RecordMapper.column(OrderId.class))
                 .set();
+    }
+
+    /// A backorder has one line, and its timer always runs.
+    public boolean hasBackordersForWinesOf(Order order) {
+        return jdbc.sql(
+                        """
+                        select exists (select from customer_order
+                                       where due_at is not null and status = 'BACKORDERED'
+                                         and lines -> 0 ->> 'productId' = any(:wines::text[]))
+                        """)
+                .param("wines", texts(order.bill().remainingLines(), LineItem::productId))
+                .query(Boolean.class)
+                .single();
     }
 
     public Optional<Order> find(OrderId id) {

@@ -48,6 +48,7 @@ public final class OrderRowMapper {
                             Shipment.class)
                     .rename("placement.at", "placed_at")
                     .rename("unattendedPaymentWindow", "unattended_payment_seconds")
+                    .rename("retryTime", "retry_seconds")
                     .rename("placedBy.id", "placed_by")
                     .rename("placedBy.name", "placed_by_name")
                     .rename("conditions.delivery", "delivery_rate")

@@ -50,6 +50,8 @@ import org.jspecify.annotations.Nullable;
 /// @param paymentDueAt the payment deadline
 /// @param graceEndsAt the end of the grace period; present if a payment was in progress at the
 ///   deadline. `paymentDueAt` moves to this time, and the customer cannot extend it
+/// @param extendedAfterOutage true if the order awaits payment and has got more time because the
+///   shop could not take payments; otherwise absent
 /// @param offlinePayment the offline payment details; present once payment at pick-up or by bank
 ///   transfer is selected
 /// @param position the position in the backorder queue, starting at 1
@@ -111,6 +113,7 @@ public record OrderView(
         @Nullable Long keptForBox,
         @Nullable Instant paymentDueAt,
         @Nullable Instant graceEndsAt,
+        @Nullable Boolean extendedAfterOutage,
         @Nullable OfflinePaymentView offlinePayment,
         @Nullable Integer position,
         @Nullable SaleId saleId,
@@ -184,6 +187,9 @@ public record OrderView(
                 order.billing().keptForBox() == 0 ? null : order.billing().keptForBox(),
                 order.deadline().paymentDueAt(),
                 order.deadline().graceEndsAt(),
+                order.status().awaitsPayment() && order.deadline().hasLostTime()
+                        ? Boolean.TRUE
+                        : null,
                 OfflinePaymentView.of(order, showsLedger),
                 order.progress().position(),
                 order.terms().saleId(),

@@ -7,6 +7,7 @@ import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,6 +29,7 @@ public class ProviderGuard {
     private final Bulkhead bulkhead;
     private final CircuitBreaker breaker;
     private final Counter keyRejected;
+    private final AtomicBoolean hasFailed = new AtomicBoolean();
 
     @Autowired
     ProviderGuard(
@@ -43,6 +45,7 @@ public class ProviderGuard {
         this.timeLimit = timeLimit;
         this.bulkhead = bulkheads.bulkhead(NAME);
         this.breaker = breakers.circuitBreaker(NAME);
+        breaker.getEventPublisher().onError(_ -> hasFailed.set(true));
         this.keyRejected =
                 Counter.builder("winemall.payment.key.rejected")
                         .description("requests that the provider rejected because of the API key")
@@ -63,8 +66,14 @@ public class ProviderGuard {
         return bulkhead.executeSupplier(() -> breaker.executeSupplier(call));
     }
 
+    /// Returns whether a request has failed since the last call of this method.
+    public boolean takeFailure() {
+        return hasFailed.getAndSet(false);
+    }
+
     /// Alerts the operator: no customer can pay until the key is corrected.
     public void keyRejected(int status) {
+        hasFailed.set(true);
         keyRejected.increment();
         log.atError().addKeyValue("status", status).log("payment provider rejected the API key");
     }

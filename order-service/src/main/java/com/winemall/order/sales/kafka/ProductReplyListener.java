@@ -1,14 +1,13 @@
 package com.winemall.order.sales.kafka;
 
 import com.winemall.contracts.reply.AllotmentReply;
-import com.winemall.contracts.reply.ExtensionReply;
+import com.winemall.contracts.reply.CustomerNotified;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.reply.ShortageChanged;
-import com.winemall.contracts.reply.WinnerNotified;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.order.orders.ShortageHandler;
-import com.winemall.order.orders.payments.ExtensionReplyHandler;
+import com.winemall.order.orders.payments.CustomerNotifiedHandler;
 import com.winemall.order.sales.SaleChangeService;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.PollListener;
@@ -17,23 +16,22 @@ import java.util.ArrayList;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// Reads product-service's replies about allotments. The same topic also has its replies about more
-/// time to pay and the reports of short orders and of winners' emails, which are passed on to the
-/// orders module.
+/// Reads product-service's replies about allotments. The same topic also has the reports of short
+/// orders and of sent payment requests, which are passed on to the orders module.
 @Component
 class ProductReplyListener implements PollListener<OrderReply> {
 
     private final ShortageHandler shortages;
     private final SaleChangeService saleChanges;
-    private final ExtensionReplyHandler extensions;
+    private final CustomerNotifiedHandler notifications;
 
     ProductReplyListener(
             ShortageHandler shortages,
             SaleChangeService saleChanges,
-            ExtensionReplyHandler extensions) {
+            CustomerNotifiedHandler notifications) {
         this.shortages = shortages;
         this.saleChanges = saleChanges;
-        this.extensions = extensions;
+        this.notifications = notifications;
     }
 
     @Override
@@ -50,15 +48,14 @@ class ProductReplyListener implements PollListener<OrderReply> {
     @Override
     public List<Outgoing> onPoll(List<Received<OrderReply>> messages) {
         List<AllotmentReply> ofSales = new ArrayList<>();
-        List<ExtensionReply> ofOrders = new ArrayList<>();
+
         List<ShortageChanged> reports = new ArrayList<>();
-        List<WinnerNotified> winners = new ArrayList<>();
+        List<CustomerNotified> notified = new ArrayList<>();
         for (var received : messages) {
             switch (received.message()) {
                 case AllotmentReply ofSale -> ofSales.add(ofSale);
                 case ShortageChanged report -> reports.add(report);
-                case WinnerNotified notified -> winners.add(notified);
-                case ExtensionReply ofOrder -> ofOrders.add(ofOrder);
+                case CustomerNotified report -> notified.add(report);
             }
         }
         // Sales are locked before orders, as in the cancellation of a sale.
@@ -68,11 +65,8 @@ class ProductReplyListener implements PollListener<OrderReply> {
         if (!reports.isEmpty()) {
             shortages.handle(reports);
         }
-        if (!ofOrders.isEmpty()) {
-            extensions.handle(ofOrders);
-        }
-        if (!winners.isEmpty()) {
-            extensions.handleWinnersNotified(winners);
+        if (!notified.isEmpty()) {
+            notifications.handle(notified);
         }
         return List.of();
     }

@@ -22,7 +22,6 @@ import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.pricing.PricedLine;
-import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.Shipment;
@@ -155,14 +154,9 @@ class PossibleOrdersTest {
         var choice =
                 new OfflinePaymentRules.Choice(
                         method, Duration.ofDays(3), "012345", null, null, null, null);
-        var it =
-                anOrder(requested)
-                        .paymentRequested()
-                        .then(locked -> locked.offlinePayment().choose(choice));
-        var command = it.batch.commands().getLast();
-        return it.then(locked ->
-                locked.extension()
-                        .applyReply(new HoldExtended(command.commandId(), ID, command.until())));
+        return anOrder(requested)
+                .paymentRequested()
+                .then(locked -> locked.offlinePayment().choose(choice));
     }
 
     /// Staff record too little, enough or too much, withdraw the first entry, or pay a refund.
@@ -304,6 +298,7 @@ class PossibleOrdersTest {
                             subtotal - discount,
                             false,
                             DUE,
+                            null,
                             null,
                             null,
                             null,

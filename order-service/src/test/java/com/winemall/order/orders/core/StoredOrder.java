@@ -36,7 +36,6 @@ import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.orders.core.order.Placement;
 import com.winemall.order.orders.core.payments.DuplicatePayment;
 import com.winemall.order.orders.core.payments.Payment;
-import com.winemall.order.orders.core.payments.PaymentExtension;
 import com.winemall.order.orders.core.payments.PaymentMode;
 import com.winemall.order.orders.core.payments.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.payments.PaymentProvider.Captured;
@@ -135,7 +134,6 @@ public final class StoredOrder {
     /// The orders of the same shop, this one included. Rules can change those in its box.
     private List<StoredOrder> neighbours = new ArrayList<>(List.of(this));
 
-    private PaymentExtension extension;
     private int ids;
 
     public StoredOrder(Order order) {
@@ -193,6 +191,7 @@ public final class StoredOrder {
                         null,
                         null,
                         null,
+                        null,
                         null));
     }
 
@@ -222,6 +221,7 @@ public final class StoredOrder {
                                 null,
                                 null,
                                 new PriceTerms(List.of(), List.of(rule), List.of(), code),
+                                null,
                                 null));
     }
 
@@ -276,7 +276,7 @@ public final class StoredOrder {
         copy.mode = mode;
         copy.fulfilment = fulfilment;
         copy.payment = payment;
-        copy.extension = extension;
+
         copy.ids = ids;
         copy.adjustments.putAll(adjustments);
         copy.refunds.putAll(refunds);
@@ -310,7 +310,6 @@ public final class StoredOrder {
                                 neighbours.stream()
                                         .flatMap(it -> Stream.ofNullable(it.payment))
                                         .toList(),
-                        _ -> Stream.ofNullable(extension).toList(),
                         _ -> adjustments.values(),
                         _ -> refunds.values(),
                         _ -> disputes.values(),
@@ -338,7 +337,7 @@ public final class StoredOrder {
                     .forEach(it -> it.order = changed);
         }
         batch.changedPayments().forEach(it -> stored(it.orderId()).payment = it);
-        batch.changedExtensions().forEach(it -> extension = it);
+
         batch.changedAdjustments().forEach(it -> stored(it.orderId()).adjustments.put(it.id(), it));
         batch.changedRefunds().forEach(it -> stored(it.orderId()).refunds.put(it.id(), it));
         batch.changedDisputes().forEach(it -> disputes.put(it.dispute().id(), it));
@@ -375,6 +374,34 @@ public final class StoredOrder {
 
     public StoredOrder paymentRequested() {
         return after(completed(2, 1_000, 0));
+    }
+
+    /// The customer learns of the order by email.
+    public StoredOrder offered() {
+        var it = completed(2, 1_000, 0);
+        return after(
+                new OrderCompleted(
+                        ID,
+                        it.version(),
+                        CUSTOMER,
+                        it.lines(),
+                        null,
+                        it.subtotal(),
+                        it.discount(),
+                        it.total(),
+                        true,
+                        DUE,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        true));
+    }
+
+    public StoredOrder stopped(Instant from, Instant until) {
+        closedDays = new ClosedDays(List.of(ClosedDays.Period.stop(from, until)));
+        return this;
     }
 
     public StoredOrder paying() {
@@ -472,7 +499,6 @@ public final class StoredOrder {
                         List.of(
                                 batch.changedOrders(),
                                 batch.changedPayments(),
-                                batch.changedExtensions(),
                                 batch.changedAdjustments(),
                                 batch.changedRefunds(),
                                 batch.changedDisputes(),
@@ -507,6 +533,7 @@ public final class StoredOrder {
                 null,
                 null,
                 terms,
+                null,
                 null);
     }
 

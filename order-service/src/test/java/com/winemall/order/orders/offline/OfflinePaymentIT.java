@@ -9,11 +9,6 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.order.OrderEvent.PaymentMethodChosen;
-import com.winemall.contracts.product.ProductCommand;
-import com.winemall.contracts.product.ProductCommand.ExtendHold;
-import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
-import com.winemall.contracts.reply.OrderReply;
-import com.winemall.contracts.topic.Topics;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
@@ -28,7 +23,6 @@ import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
-import com.winemall.test.TestTopic;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
@@ -46,10 +40,6 @@ import tools.jackson.databind.node.ObjectNode;
 @OrderServiceTest
 class OfflinePaymentIT {
 
-    @AutoClose
-    private final TestTopic<ProductCommand> commands = TestTopic.open(Topics.PRODUCT_COMMANDS);
-
-    @AutoClose private final TestTopic<OrderReply> replies = TestTopic.open(Topics.ORDER_REPLIES);
     @AutoClose private final Shop shop;
     private final SettingsReadModel readModel;
     private final JdbcClient jdbc;
@@ -294,15 +284,9 @@ class OfflinePaymentIT {
     }
 
     private TestResponse chosen(OrderId order, String method, Client by) {
-        var response = inBackground(() -> choose(order, method, by));
-        var command =
-                (ExtendHold)
-                        commands.await(it ->
-                                it instanceof ExtendHold extend && extend.orderId().equals(order));
-        replies.send(new HoldExtended(command.commandId(), order, command.until()));
-        assertThat(response.join().expect(200).time("paymentDueAt"))
-                .isBetween(TestClock.now().plus(Duration.ofDays(1)), command.until());
-        return response.join();
+        var response = choose(order, method, by).expect(200);
+        assertThat(response.time("paymentDueAt")).isAfter(TestClock.now().plus(Duration.ofDays(1)));
+        return response;
     }
 
     private static String handOver(String code) {

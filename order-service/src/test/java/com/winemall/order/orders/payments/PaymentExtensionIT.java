@@ -1,31 +1,21 @@
 package com.winemall.order.orders.payments;
 
-import static com.winemall.order.Concurrently.inBackground;
-import static com.winemall.order.Shop.ALMAVIVA;
-import static com.winemall.order.Shop.BAROLO;
 import static com.winemall.order.Shop.WINDOW;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
-import com.winemall.contracts.product.ProductCommand;
-import com.winemall.contracts.product.ProductCommand.ExtendHold;
-import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
-import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
-import com.winemall.contracts.reply.OrderReply;
-import com.winemall.contracts.topic.Topics;
+import com.winemall.contracts.pricing.PricedLine;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
-import com.winemall.order.ShortenedTimeouts;
-import com.winemall.order.TestResponse;
 import com.winemall.order.orders.core.order.GracePeriod;
 import com.winemall.order.providers.InMemoryPaymentProvider;
 import com.winemall.test.TestClock;
-import com.winemall.test.TestTopic;
-import java.util.concurrent.CompletableFuture;
+import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -34,10 +24,6 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 @OrderServiceTest
 class PaymentExtensionIT {
 
-    @AutoClose
-    private final TestTopic<ProductCommand> commands = TestTopic.open(Topics.PRODUCT_COMMANDS);
-
-    @AutoClose private final TestTopic<OrderReply> replies = TestTopic.open(Topics.ORDER_REPLIES);
     @AutoClose private final Shop shop;
 
     PaymentExtensionIT(@LocalServerPort int port) {
@@ -45,49 +31,25 @@ class PaymentExtensionIT {
     }
 
     @Test
-    void the_stock_is_held_for_longer_before_the_deadline_moves() {
-        var order = shop.paymentRequested();
-        var dueAt = shop.get(order).time("paymentDueAt");
-        var response = extend(order);
+    void the_deadline_moves_unless_a_backorder_waits_for_one_of_the_wines() {
+        var wine = new ProductId(UUID.randomUUID());
+        var lines = Shop.linesOf(new OrderLine(wine, 1));
+        var order = shop.customer.post("/api/orders", lines).expect(202).orderId();
+        shop.saga.accept(order, new PricedLine(wine, LocalizedText.of("Rare"), 9_000, 1), WINDOW);
+        shop.customer.awaitStatus(order, "NOTPAYED");
+        var later = shop.get(order).time("paymentDueAt").plus(WINDOW);
 
-        var command = command(order, 1);
-        assertThat(command.lines())
-                .containsExactly(new OrderLine(ALMAVIVA, 2), new OrderLine(BAROLO, 1));
-        assertThat(command.until()).isAfter(dueAt.plus(WINDOW));
-        assertThat(shop.get(order).time("paymentDueAt")).isEqualTo(dueAt);
-        grant(command);
+        assertThat(shop.customer.post(order, "payment-extensions").expect(200).time("paymentDueAt"))
+                .isEqualTo(later);
+        assertThat(shop.saga.await(order, PaymentExtended.class).paymentDueAt()).isEqualTo(later);
 
-        response.join().expect(200);
-        assertThat(response.join().time("paymentDueAt")).isEqualTo(dueAt.plus(WINDOW));
-        var event = shop.saga.await(order, PaymentExtended.class);
-        assertThat(event.paymentDueAt()).isEqualTo(dueAt.plus(WINDOW));
-        assertThat(event.heldUntil()).isEqualTo(command.until());
-    }
+        var other = shop.newCustomer();
+        var backorder = other.post("/api/orders", lines).expect(202).orderId();
+        shop.saga.backorder(backorder, 1);
+        other.awaitStatus(backorder, "BACKORDERED");
 
-    @Test
-    void backorders_for_the_wine_leave_the_deadline_as_it_is() {
-        var order = shop.paymentRequested();
-        var before = shop.get(order).time("paymentDueAt");
-        var response = extend(order);
-
-        replies.send(new HoldNotExtended(command(order, 1).commandId(), order));
-
-        response.join().assertProblem(409, "OTHERS_WAITING");
-        assertThat(shop.get(order).time("paymentDueAt")).isEqualTo(before);
-    }
-
-    @Test
-    void a_late_reply_moves_the_deadline(@Autowired ShortenedTimeouts timeouts) {
-        timeouts.shorten();
-        var order = shop.paymentRequested();
-        var before = shop.get(order).time("paymentDueAt");
-
-        var timedOut = shop.customer.post(order, "payment-extensions");
-        grant(command(order, 1));
-        grant(command(order, 1));
-
-        timedOut.expect(503);
-        await().until(() -> shop.get(order).time("paymentDueAt").equals(before.plus(WINDOW)));
+        shop.customer.post(order, "payment-extensions").assertProblem(409, "OTHERS_WAITING");
+        assertThat(shop.get(order).time("paymentDueAt")).isEqualTo(later);
     }
 
     @Test
@@ -113,7 +75,6 @@ class PaymentExtensionIT {
         provider.chargeLate(order, Shop.TOTAL);
 
         TestClock.RUNNING.advanceTo(dueAt);
-        grant(command(order, 1));
         assertThat(shop.saga.await(order, PaymentExtended.class).paymentDueAt()).isEqualTo(end);
         assertThat(shop.get(order).time("graceEndsAt")).isEqualTo(end);
         TestClock.RUNNING.advanceTo(end);
@@ -122,22 +83,5 @@ class PaymentExtensionIT {
 
         shop.customer.awaitStatus(order, "PREPARING");
         assertThat(provider.callsAbout(order)).isEmpty();
-    }
-
-    private CompletableFuture<TestResponse> extend(OrderId order) {
-        return inBackground(() -> shop.customer.post(order, "payment-extensions"));
-    }
-
-    private ExtendHold command(OrderId order, int number) {
-        return (ExtendHold)
-                commands.await(it ->
-                        it instanceof ExtendHold extend
-                                && extend.commandId()
-                                        .value()
-                                        .equals(order + "/extension/" + number));
-    }
-
-    private void grant(ExtendHold command) {
-        replies.send(new HoldExtended(command.commandId(), command.orderId(), command.until()));
     }
 }

@@ -149,6 +149,7 @@ class MixedCaseTest {
                         null,
                         null,
                         terms,
+                        null,
                         null));
     }
 }

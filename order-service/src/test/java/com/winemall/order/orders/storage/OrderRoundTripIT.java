@@ -21,7 +21,6 @@ import com.winemall.contracts.pricing.PriceRequest;
 import com.winemall.contracts.pricing.PriceTerms;
 import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.contracts.pricing.WineSelection;
-import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.orders.OrderChildRepository;
 import com.winemall.order.orders.core.StoredOrder;
@@ -30,7 +29,6 @@ import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.Checkout;
 import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.core.payments.PaymentExtension;
 import com.winemall.order.orders.core.payments.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.payments.PaymentProvider.Captured;
 import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
@@ -61,7 +59,6 @@ class OrderRoundTripIT {
 
     @Autowired private TransactionTemplate transactions;
     @Autowired private OrderRepository orders;
-    @Autowired private OrderChildRepository<PaymentExtension> extensions;
     @Autowired private OrderChildRepository<Adjustment> adjustments;
     @Autowired private RefundRepository refunds;
     @Autowired private DisputeRepository disputes;
@@ -121,7 +118,6 @@ class OrderRoundTripIT {
                 anOrder(Fulfilment.pickup(STORE.id())),
                 StoredOrder::paymentRequested,
                 OrderRoundTripIT::chooseTransfer,
-                OrderRoundTripIT::extendHold,
                 it -> it.then(locked -> locked.offlinePayment().record(money(), true)),
                 StoredOrder::committed,
                 it -> it.then(locked -> locked.pickup().ready(null, "123456")),
@@ -150,7 +146,7 @@ class OrderRoundTripIT {
         assertIsStored(stored.order);
         assertThat(orders.lockPayments(Set.of(ID)))
                 .isEqualTo(Stream.ofNullable(stored.payment).toList());
-        storeAndCompare(extensions, batch.changedExtensions());
+
         storeAndCompare(adjustments, batch.changedAdjustments());
         storeAndCompare(refunds, batch.changedRefunds());
         storeAndCompare(disputes, batch.changedDisputes());
@@ -178,7 +174,7 @@ class OrderRoundTripIT {
         var terms = new PriceTerms(List.of(), List.of(rule), List.of());
         var lapsed = anOrder(TO_ADDRESS).after(StoredOrder.completed(2, 1_000, 0, terms));
         chooseTransfer(lapsed);
-        extendHold(lapsed);
+
         lapsed.due().after(StoredOrder.canceled(5, CancelReason.PAYMENT_TIMEOUT));
         lapsed.change(it ->
                 it.reinstatement()
@@ -193,12 +189,6 @@ class OrderRoundTripIT {
                 new OfflinePaymentRules.Choice(
                         PaymentMethod.TRANSFER, Duration.ofDays(3), "123456", null, "7", 19, null);
         stored.then(it -> it.offlinePayment().choose(choice));
-    }
-
-    private static void extendHold(StoredOrder stored) {
-        var command = stored.batch.commands().getLast();
-        var reply = new HoldExtended(command.commandId(), ID, command.until());
-        stored.then(it -> it.extension().applyReply(reply));
     }
 
     private static OfflinePaymentRules.NewEntry money() {

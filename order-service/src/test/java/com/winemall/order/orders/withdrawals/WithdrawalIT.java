@@ -155,6 +155,7 @@ class WithdrawalIT {
                         null,
                         null,
                         null,
+                        null,
                         null));
         shop.customer.awaitStatus(order, "NOTPAYED");
         shop.deliver(shop.pay(order));

@@ -43,7 +43,7 @@ final class BackorderQueue {
                 next = head.to(new State.Rejected(CancelReason.WAIT_EXPIRED, stock.free()));
             } else {
                 stock.holdForBackorder(head.quantity());
-                next = head.served(stock, now.plus(backordered.holdAfterBackorder()));
+                next = head.served(stock);
             }
             holds.put(next);
             announcements.add(ReservationReplies.ofBackorder(next, stock));

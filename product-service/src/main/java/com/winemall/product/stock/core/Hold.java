@@ -9,7 +9,6 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import io.soabase.recordbuilder.core.RecordBuilder;
-import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -42,16 +41,13 @@ public record Hold(
 
     /// Returns the hold of a backorder that gets its units. It has the current price, not the price
     /// at the time when the order became a backorder.
-    Hold served(Stock stock, Instant expiresAt) {
-        return with().title(stock.title())
-                .unitPrice(stock.price())
-                .state(new State.Held(expiresAt))
-                .build();
+    Hold served(Stock stock) {
+        return with().title(stock.title()).unitPrice(stock.price()).state(new State.Held()).build();
     }
 
     /// Returns the units that the order has paid for and not cancelled.
     int paidUnits() {
-        return state instanceof State.Committed(_, int restocked, int writtenOff)
+        return state instanceof State.Committed(int restocked, int writtenOff)
                 ? quantity - restocked - writtenOff
                 : 0;
     }
@@ -65,18 +61,15 @@ public record Hold(
 
     public sealed interface State {
 
-        /// The units are not for sale until the saga decides or the hold expires.
-        record Held(Instant expiresAt) implements State {}
+        /// The units are not for sale until the saga commits or releases them.
+        record Held() implements State {}
 
         /// The order is backordered and has no units yet.
         ///
         /// @param sequence the sort key in the backorder queue; not the position, because orders
         ///   leave the queue
         /// @param position the one-based position last reported to the customer
-        /// @param holdAfterBackorder how long the units are held once they are there
-        record Backordered(
-                long sequence, int position, Instant waitUntil, Duration holdAfterBackorder)
-                implements State {}
+        record Backordered(long sequence, int position, Instant waitUntil) implements State {}
 
         /// There were too few units. The rejection is stored, so that a duplicate command gets the
         /// same reply.
@@ -86,12 +79,11 @@ public record Hold(
 
         /// The order is paid and the units have left the stock.
         ///
-        /// @param heldUntil when the hold would have expired
         /// @param restocked the number of units that were removed from the order and are for sale
         ///   again
         /// @param writtenOff the number of units that were removed from the order and cannot be
         ///   sold again
-        record Committed(Instant heldUntil, int restocked, int writtenOff) implements State {
+        record Committed(int restocked, int writtenOff) implements State {
 
             /// Applies an adjustment. The units that the order keeps only ever fall, and those that
             /// are restocked only ever rise, so a duplicate or late command has no effect. The
@@ -100,7 +92,7 @@ public record Hold(
                 int remaining = Math.min(sold - restocked - writtenOff, line.quantity());
                 int totalRestocked =
                         Math.max(restocked, sold - line.quantity() - line.writtenOff());
-                return new Committed(heldUntil, totalRestocked, sold - remaining - totalRestocked);
+                return new Committed(totalRestocked, sold - remaining - totalRestocked);
             }
         }
 
@@ -110,9 +102,6 @@ public record Hold(
 
         /// Units of the unpaid order were sold at the POS, so the order cannot be paid.
         record SoldAtPos() implements State {}
-
-        /// The hold expired and the units are for sale again. The shop can still renew it.
-        record Expired(Instant expiredAt) implements State {}
 
         /// The order was paid, then ended, and its units were returned.
         ///

@@ -13,7 +13,6 @@ import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockSoldAtPos;
 import com.winemall.product.stock.core.Hold.State;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -37,12 +36,10 @@ public final class ReservationReplies {
         var lines = holds.stream().sorted(Comparator.comparing(Hold::productId)).toList();
         List<Shortage> shortages = new ArrayList<>();
         CancelReason reason = null;
-        Instant heldUntil = Instant.MAX;
+
         for (var hold : lines) {
             switch (hold.state()) {
-                case State.Held(var until) -> heldUntil = until;
-                case State.Committed(var until, _, _) -> heldUntil = until;
-                case State.Expired(var at) -> heldUntil = at;
+                case State.Held _, State.Committed _ -> {}
                 case State.SoldAtPos _ -> {
                     return new StockSoldAtPos(commandId, orderId);
                 }
@@ -66,7 +63,7 @@ public final class ReservationReplies {
         var reserved =
                 lines.stream().map(it -> pricedLine(it, stocks.get(it.productId()))).toList();
         boolean isBackorder = lines.stream().anyMatch(Hold::isBackorder);
-        return new StockReserved(commandId, orderId, reserved, isBackorder, heldUntil, null);
+        return new StockReserved(commandId, orderId, reserved, isBackorder, null);
     }
 
     /// The reply for a backorder that has moved up.

@@ -1,34 +1,28 @@
 package com.winemall.product.stock.core;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.reply.StockReply;
 import com.winemall.product.stock.core.Hold.State;
-import java.time.Instant;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Reserves stock for all lines of an order or for none. A reservation consists of one [Hold] per
-/// line, which sets its units aside until it expires. Units come from general stock or, for an
-/// order in a sale such as a limited release, from the stock allotted to that sale.
+/// line, which sets its units aside until the saga ends it. Units come from general stock or, for
+/// an order in a sale such as a limited release, from the stock allotted to that sale.
 ///
 /// Not thread-safe. The decisions are made or validated under the stock's row locks, which prevents
 /// overselling (ADR 5).
 final class ReservationRules {
 
-    private final Instant now;
     private final Map<ProductId, Stock> stocks;
     private final Allotments allotments;
     private final OrderHolds holds;
 
-    ReservationRules(
-            Instant now, Map<ProductId, Stock> stocks, Allotments allotments, OrderHolds holds) {
-        this.now = now;
+    ReservationRules(Map<ProductId, Stock> stocks, Allotments allotments, OrderHolds holds) {
+
         this.stocks = stocks;
         this.allotments = allotments;
         this.holds = holds;
@@ -42,37 +36,6 @@ final class ReservationRules {
         }
         return ReservationReplies.of(
                 command.commandId(), command.orderId(), holds.of(command.orderId()), stocks);
-    }
-
-    /// Holds the units of an order's expired holds again, if all of them are still free.
-    void renewExpired(OrderId orderId, Instant until) {
-        var lines = holds.notReleased(orderId);
-        if (!lines.stream().allMatch(it -> it.state() instanceof State.Held || isRenewable(it))) {
-            return;
-        }
-        for (var hold : lines) {
-            if (hold.state() instanceof State.Expired) {
-                var sale = openSaleOf(hold);
-                if (sale == null) {
-                    stock(hold.productId()).hold(hold.quantity());
-                } else {
-                    allotments.draw(sale, hold.quantity());
-                }
-                holds.put(hold.to(new State.Held(until)));
-            }
-        }
-    }
-
-    private boolean isRenewable(Hold hold) {
-        return hold.state() instanceof State.Expired
-                && available(openSaleOf(hold), hold.productId()) >= hold.quantity();
-    }
-
-    /// Returns null if the hold's units belong to the general stock.
-    private @Nullable SaleId openSaleOf(Hold hold) {
-        return hold.saleId() != null && allotments.open(hold.saleId()) != null
-                ? hold.saleId()
-                : null;
     }
 
     private void decide(ReserveStock command) {
@@ -116,10 +79,10 @@ final class ReservationRules {
     }
 
     private void holdAll(ReserveStock command, Map<ProductId, Integer> requested) {
-        var expiresAt = now.plus(command.holdFor());
+
         requested.forEach((productId, quantity) -> {
             long unitPrice = holdUnits(command, stock(productId), quantity);
-            holds.put(newHold(command, productId, quantity, unitPrice, new State.Held(expiresAt)));
+            holds.put(newHold(command, productId, quantity, unitPrice, new State.Held()));
         });
     }
 
@@ -139,10 +102,7 @@ final class ReservationRules {
 
     /// Returns the units available to this order, from general stock or from its sale.
     private int available(ReserveStock command, ProductId productId) {
-        return available(command.saleOf(productId), productId);
-    }
-
-    private int available(@Nullable SaleId sale, ProductId productId) {
+        var sale = command.saleOf(productId);
         return sale == null
                 ? stock(productId).reservableUnits()
                 : allotments.remaining(sale, productId);
@@ -158,11 +118,7 @@ final class ReservationRules {
                             productId,
                             quantity,
                             stock.price(),
-                            new State.Backordered(
-                                    sequence,
-                                    stock.waiting(),
-                                    command.waitUntil(),
-                                    command.holdForAfterBackorder())));
+                            new State.Backordered(sequence, stock.waiting(), command.waitUntil())));
         });
     }
 

@@ -8,7 +8,6 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.StockCommand.AdjustHold;
 import com.winemall.product.stock.core.Hold.State;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Restoration {
 
     private final RestoreStock command;
-    private final Instant now;
+
     private final Map<ProductId, Stock> stocks;
     private final Allotments allotments;
     private final OrderHolds holds;
@@ -33,14 +32,13 @@ final class Restoration {
 
     Restoration(
             RestoreStock command,
-            Instant now,
             Map<ProductId, Stock> stocks,
             Allotments allotments,
             OrderHolds holds,
             ReturnRules returns,
             List<StockMovement> movements) {
         this.command = command;
-        this.now = now;
+
         this.stocks = stocks;
         this.allotments = allotments;
         this.holds = holds;
@@ -74,8 +72,7 @@ final class Restoration {
                     holds.put(hold.to(new State.Released()));
                     resell(stock, line);
                 }
-                case State.Rejected _, State.Released _, State.Expired _, State.SoldAtPos _ ->
-                        resell(stock, line);
+                case State.Rejected _, State.Released _, State.SoldAtPos _ -> resell(stock, line);
             }
         }
     }
@@ -126,7 +123,7 @@ final class Restoration {
                         stock.title(),
                         stock.price(),
                         false,
-                        new State.Committed(now, 0, line.writtenOff()));
+                        new State.Committed(0, line.writtenOff()));
         holds.put(hold);
         movements.add(StockMovement.of(hold, StockMovement.Kind.SOLD, -units));
         addLine(sold, line, units);

@@ -44,17 +44,13 @@ final class ReturnRules {
             if (hold == null) {
                 continue;
             }
-            boolean isHeld = hold.state() instanceof State.Held;
-            if ((isHeld || hold.state() instanceof State.Expired)
-                    && line.quantity() < hold.quantity()) {
+            if (hold.state() instanceof State.Held && line.quantity() < hold.quantity()) {
                 holds.put(
                         line.quantity() == 0
                                 ? hold.to(new State.Released())
                                 : hold.withQuantity(line.quantity()));
-                if (isHeld) {
-                    releaseUnits(hold, hold.quantity() - line.quantity());
-                    backorders.serve(stock(hold.productId()));
-                }
+                releaseUnits(hold, hold.quantity() - line.quantity());
+                backorders.serve(stock(hold.productId()));
             } else if (hold.state() instanceof State.Committed before) {
                 restockRemoved(command, hold, before, before.adjusted(hold.quantity(), line));
             }
@@ -134,7 +130,7 @@ final class ReturnRules {
                 : StockBatch.merged(command.writtenOff()).getOrDefault(productId, 0);
     }
 
-    void endHold(Hold hold) {
+    private void endHold(Hold hold) {
         switch (hold.state()) {
             case State.Held _ -> {
                 holds.put(hold.to(new State.Released()));
@@ -147,8 +143,7 @@ final class ReturnRules {
                 holds.put(hold.to(new State.Released()));
                 backorders.serve(stock);
             }
-            // A late extension must not renew it.
-            case State.Expired _ -> holds.put(hold.to(new State.Released()));
+
             // These holds have already ended, so there is nothing to release.
             case State.Rejected _,
                     State.Committed _,

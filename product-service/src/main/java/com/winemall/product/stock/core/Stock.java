@@ -139,9 +139,7 @@ public final class Stock {
         return waiting > 0 ? Math.min(openUnits, free()) : free();
     }
 
-    /// The event that follows from this transaction's changes, if any. An expired hold counts until
-    /// a transaction ends it; that transaction then finds the units available again and announces
-    /// them.
+    /// The event that follows from this transaction's changes, if any.
     Optional<ProductEvent> events(Instant now) {
         if (isReplenished()) {
             return Optional.of(new StockReplenished(productId, version(), title, available(), now));

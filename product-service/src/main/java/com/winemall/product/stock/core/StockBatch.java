@@ -1,7 +1,6 @@
 package com.winemall.product.stock.core;
 
 import com.winemall.audit.order.RestoreStock;
-import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
@@ -11,7 +10,6 @@ import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.product.AllotmentCommand.PromiseAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
-import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.StockCommand;
 import com.winemall.contracts.product.StockCommand.AdjustHold;
@@ -21,9 +19,6 @@ import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
-import com.winemall.contracts.reply.ExtensionReply;
-import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
-import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.reply.StockReply;
 import com.winemall.contracts.reply.StockReply.StockCommitRejected;
@@ -67,14 +62,13 @@ public final class StockBatch {
     /// @param allotments the allotments of the sales of this batch and of its holds
     /// @param earmarks the earmarks of these products
     /// @param holds the holds of the orders of this batch
-    /// @param expired holds that have just expired and whose units are released
+
     public StockBatch(
             Instant now,
             Collection<Stock> stocks,
             Collection<Allotment> allotments,
             Collection<Earmark> earmarks,
-            Collection<Hold> holds,
-            Collection<Hold> expired) {
+            Collection<Hold> holds) {
         this.now = now;
         this.allotments = new Allotments(allotments);
         this.holds = new OrderHolds(holds);
@@ -83,12 +77,12 @@ public final class StockBatch {
         this.backorders = new BackorderQueue(shortages, now, this.holds, this.earmarks);
         this.saleStock =
                 new SaleStock(this.stocks, this.allotments, this.earmarks, shortages, backorders);
-        this.reservations = new ReservationRules(now, this.stocks, this.allotments, this.holds);
+        this.reservations = new ReservationRules(this.stocks, this.allotments, this.holds);
         this.returns =
                 new ReturnRules(
                         this.stocks, this.allotments, this.holds, this.backorders, movements);
         stocks.forEach(stock -> this.stocks.put(stock.productId(), stock));
-        expired.forEach(hold -> returns.releaseUnits(hold, hold.quantity()));
+
         this.stocks.values().forEach(backorders::serve);
     }
 
@@ -122,47 +116,9 @@ public final class StockBatch {
 
     /// The batch must not be stored unless the outcome is complete.
     public RestoreStock.Outcome handle(RestoreStock command) {
-        var outcome =
-                new Restoration(command, now, stocks, allotments, holds, returns, movements).run();
+        var outcome = new Restoration(command, stocks, allotments, holds, returns, movements).run();
         stocks.values().forEach(backorders::serve);
         return outcome;
-    }
-
-    /// Extends an order's hold. A customer's own request is rejected if there are backorders for
-    /// one of its products. A duplicate command finds the hold already extended, and gets the same
-    /// reply. A hold that already lasts longer than requested is not shortened, but its request is
-    /// rejected too if there are backorders.
-    ///
-    /// Time that the shop grants also renews an expired hold whose units are still free, because
-    /// the request may follow an outage.
-    public ExtensionReply handle(ExtendHold command) {
-        if (command.despiteBackorders() && command.until().isAfter(now)) {
-            reservations.renewExpired(command.orderId(), command.until());
-            endIfExpired(command.orderId());
-        }
-        var lines = holds.notReleased(command.orderId());
-        if (lines.isEmpty() || !lines.stream().allMatch(hold -> canExtend(hold, command))) {
-            return new HoldNotExtended(command.commandId(), command.orderId());
-        }
-        lines.stream()
-                .filter(hold -> expiresBefore(hold, command.until()))
-                .forEach(hold -> holds.put(hold.to(new State.Held(command.until()))));
-        return new HoldExtended(command.commandId(), command.orderId(), command.until());
-    }
-
-    private boolean canExtend(Hold hold, ExtendHold command) {
-        // An order whose payment was lost with its database has to stay open until it is repaired.
-        if (hold.state() instanceof State.Committed) {
-            return command.despiteBackorders();
-        }
-        return hold.state() instanceof State.Held(var expiresAt)
-                && (command.despiteBackorders()
-                        || expiresAt.equals(command.until())
-                        || stock(hold.productId()).waiting() == 0);
-    }
-
-    private static boolean expiresBefore(Hold hold, Instant until) {
-        return hold.state() instanceof State.Held(var expiresAt) && expiresAt.isBefore(until);
     }
 
     public boolean has(ProductId productId) {
@@ -294,29 +250,20 @@ public final class StockBatch {
             if (lines.stream().anyMatch(hold -> hold.state() instanceof State.SoldAtPos)) {
                 return new StockSoldAtPos(command.commandId(), command.orderId());
             }
-            endIfExpired(command.orderId());
+
             return new StockCommitRejected(command.commandId(), command.orderId());
         }
         for (var hold : lines) {
-            if (hold.state() instanceof State.Held(var until)) {
+            if (hold.state() instanceof State.Held) {
                 stock(hold.productId()).sell(hold.quantity());
                 movements.add(StockMovement.of(hold, StockMovement.Kind.SOLD, -hold.quantity()));
-                var paid = hold.to(new State.Committed(until, 0, 0));
+                var paid = hold.to(new State.Committed(0, 0));
                 holds.put(paid);
                 // If the count on hand proves too low, the newest paid orders are short first.
                 shortages.add(paid);
             }
         }
         return new StockCommitted(command.commandId(), command.orderId());
-    }
-
-    /// Makes a rejection final. Otherwise a late or duplicate extension could renew the expired
-    /// hold, and a duplicate of the rejected command would then succeed.
-    private void endIfExpired(OrderId orderId) {
-        var lines = holds.notReleased(orderId);
-        if (lines.stream().anyMatch(hold -> hold.state() instanceof State.Expired)) {
-            lines.forEach(returns::endHold);
-        }
     }
 
     private Stock stock(ProductId productId) {

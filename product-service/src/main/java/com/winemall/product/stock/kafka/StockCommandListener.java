@@ -41,8 +41,8 @@ class StockCommandListener implements PollListener<ProductCommand> {
     }
 
     /// After a data loss the free units may have been sold already, so reservations get no reply.
-    /// Their sagas retry them, and end as OVERDUE unless the data loss is resolved in time. All
-    /// other commands are handled, because cancellations and repairs need them.
+    /// Their sagas retry them until the data loss is resolved. All other commands are handled,
+    /// because cancellations and repairs need them.
     @Override
     public List<Outgoing> onPoll(List<Received<ProductCommand>> messages) {
         return handleAll(

@@ -13,7 +13,6 @@ import com.winemall.product.stock.core.Hold;
 import com.winemall.product.stock.core.Hold.State;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -23,11 +22,9 @@ import org.jspecify.annotations.Nullable;
 record HoldRow(
         Hold hold,
         String state,
-        @Nullable Instant expiresAt,
         @Nullable Long sequence,
         @Nullable Integer position,
         @Nullable Instant waitUntil,
-        @Nullable Long holdAfterBackorder,
         @Nullable CancelReason reason,
         @Nullable Integer available,
         int restocked,
@@ -36,46 +33,23 @@ record HoldRow(
     static final String COLUMNS =
             """
             order_id, product_id, customer_id, sale_id, command_id, quantity, state, title,
-            unit_price, expires_at, backorder_seq, announced_position, wait_until,
-            hold_after_backorder,
+            unit_price, backorder_seq, announced_position, wait_until,
             reason, available, restocked, written_off
             """;
 
     static HoldRow of(Hold hold) {
         return switch (hold.state()) {
-            case State.Held(var expiresAt) -> ofUnits(hold, "HELD", expiresAt, 0, 0);
-            case State.Committed(var heldUntil, var restocked, var writtenOff) ->
-                    ofUnits(hold, "COMMITTED", heldUntil, restocked, writtenOff);
-            case State.Expired(var expiredAt) -> ofUnits(hold, "EXPIRED", expiredAt, 0, 0);
-            case State.SoldAtPos _ -> ofUnits(hold, "SOLD_AT_POS", null, 0, 0);
-            case State.Released _ -> ofUnits(hold, "RELEASED", null, 0, 0);
-            case State.Returned(var writtenOff) -> ofUnits(hold, "RETURNED", null, 0, writtenOff);
+            case State.Held _ -> ofUnits(hold, "HELD", 0, 0);
+            case State.Committed(var restocked, var writtenOff) ->
+                    ofUnits(hold, "COMMITTED", restocked, writtenOff);
+            case State.SoldAtPos _ -> ofUnits(hold, "SOLD_AT_POS", 0, 0);
+            case State.Released _ -> ofUnits(hold, "RELEASED", 0, 0);
+            case State.Returned(var writtenOff) -> ofUnits(hold, "RETURNED", 0, writtenOff);
             case State.Rejected(var reason, var available) ->
+                    new HoldRow(hold, "REJECTED", null, null, null, reason, available, 0, 0);
+            case State.Backordered(var sequence, var position, var waitUntil) ->
                     new HoldRow(
-                            hold,
-                            "REJECTED",
-                            null,
-                            null,
-                            null,
-                            null,
-                            null,
-                            reason,
-                            available,
-                            0,
-                            0);
-            case State.Backordered backordered ->
-                    new HoldRow(
-                            hold,
-                            "BACKORDERED",
-                            null,
-                            backordered.sequence(),
-                            backordered.position(),
-                            backordered.waitUntil(),
-                            backordered.holdAfterBackorder().toMillis(),
-                            null,
-                            null,
-                            0,
-                            0);
+                            hold, "BACKORDERED", sequence, position, waitUntil, null, null, 0, 0);
         };
     }
 
@@ -100,22 +74,17 @@ record HoldRow(
                 state(row));
     }
 
-    private static HoldRow ofUnits(
-            Hold hold, String state, @Nullable Instant expiresAt, int restocked, int writtenOff) {
-        return new HoldRow(
-                hold, state, expiresAt, null, null, null, null, null, null, restocked, writtenOff);
+    private static HoldRow ofUnits(Hold hold, String state, int restocked, int writtenOff) {
+        return new HoldRow(hold, state, null, null, null, null, null, restocked, writtenOff);
     }
 
     private static State state(ResultSet row) throws SQLException {
         var state = row.getString("state");
         return switch (state) {
-            case "HELD" -> new State.Held(instant(row, "expires_at"));
+            case "HELD" -> new State.Held();
             case "COMMITTED" ->
-                    new State.Committed(
-                            instant(row, "expires_at"),
-                            row.getInt("restocked"),
-                            row.getInt("written_off"));
-            case "EXPIRED" -> new State.Expired(instant(row, "expires_at"));
+                    new State.Committed(row.getInt("restocked"), row.getInt("written_off"));
+
             case "SOLD_AT_POS" -> new State.SoldAtPos();
             case "RELEASED" -> new State.Released();
             case "RETURNED" -> new State.Returned(row.getInt("written_off"));
@@ -126,8 +95,7 @@ record HoldRow(
                     new State.Backordered(
                             row.getLong("backorder_seq"),
                             row.getInt("announced_position"),
-                            instant(row, "wait_until"),
-                            Duration.ofMillis(row.getLong("hold_after_backorder")));
+                            instant(row, "wait_until"));
             default -> throw new IllegalStateException("unknown hold state " + state);
         };
     }

@@ -28,40 +28,13 @@ class JdbcHoldRepository {
         this.jdbc = jdbc;
     }
 
-    /// Ends holds whose time is over. Lock the stock first.
-    List<Hold> endOverdue(List<Stock> stocks, Instant now) {
+    List<Hold> unpaidBefore(Instant time) {
         return jdbc.sql(
-                        """
-                        update stock_hold
-                        set state = 'EXPIRED', updated_at = :now
-                        where product_id = any(:products::uuid[])
-                          and state = 'HELD'
-                          and expires_at <= :now
-                        returning %s
-                        """
+                        "select %s from stock_hold where state = 'HELD' and updated_at < :time"
                                 .formatted(HoldRow.COLUMNS))
-                .param("products", texts(stocks, Stock::productId))
-                .param("now", utc(now))
+                .param("time", utc(time))
                 .query(HoldRow::read)
                 .list();
-    }
-
-    /// It needs no lock on the stock, because no units move. A locked hold is being changed by
-    /// another instance.
-    void keep(Instant from, Instant until) {
-        jdbc.sql(
-                        """
-                        with expiring as materialized (
-                            select order_id, product_id from stock_hold
-                            where state = 'HELD' and expires_at between :from and :until
-                            for update skip locked)
-                        update stock_hold set expires_at = :until from expiring
-                        where stock_hold.order_id = expiring.order_id
-                          and stock_hold.product_id = expiring.product_id
-                        """)
-                .param("from", utc(from))
-                .param("until", utc(until))
-                .update();
     }
 
     /// The first backorders of each of these products.

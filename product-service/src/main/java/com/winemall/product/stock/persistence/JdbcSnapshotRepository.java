@@ -2,7 +2,6 @@ package com.winemall.product.stock.persistence;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.longs;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
@@ -33,14 +32,12 @@ import org.springframework.stereotype.Repository;
 class JdbcSnapshotRepository {
 
     /// Covers all that a decision reads of a product, except for its free units. It is null while
-    /// other orders or a sale wait for units, or an expired hold has some to return.
+    /// other orders or a sale wait for units.
     private static final String STOCK_REVISION =
             """
             case when s.waiting = 0 and s.missing = 0
                       and not exists (select from stock_earmark
                                       where product_id = s.product_id and units < requested)
-                      and (select min(expires_at) from stock_hold
-                           where product_id = s.product_id and state = 'HELD' and expires_at <= :now) is null
                  then concat_ws('/', p.xmin, s.version, s.backorder_seq, s.for_sale) end
             """;
 
@@ -101,7 +98,7 @@ class JdbcSnapshotRepository {
 
     Optional<Snapshot> read(Set<ProductId> products, Set<OrderId> orders, Instant now) {
         var scope =
-                new MapSqlParameterSource("now", utc(now))
+                new MapSqlParameterSource()
                         .addValue("readProducts", texts(products, ProductId::value))
                         .addValue("readOrders", texts(orders, OrderId::value));
         return Objects.requireNonNull(
@@ -117,8 +114,7 @@ class JdbcSnapshotRepository {
         if (stocks.stream().anyMatch(stock -> stock.revision() == null)) {
             return Optional.empty();
         }
-        var batch =
-                new StockBatch(now, values(stocks), List.of(), List.of(), values(holds), List.of());
+        var batch = new StockBatch(now, values(stocks), List.of(), List.of(), values(holds));
         return Optional.of(new JdbcSnapshot(jdbc, batch, orders, stocks, holds));
     }
 

@@ -62,14 +62,14 @@ class JdbcStockRepository implements StockRepository {
             boolean withAllClaims,
             Instant now) {
         List<Stock> stocks = lockStocks(products, sales);
-        List<Hold> expired = holds.endOverdue(stocks, now);
+
         List<Hold> claims = new ArrayList<>(holds.of(orders));
         Set<SaleId> affectedSales = new HashSet<>(sales);
         if (withAllClaims) {
             claims.addAll(holds.unpaid(stocks));
             affectedSales.addAll(allotments.openSales(stocks));
         }
-        var batch = batch(stocks, claims, expired, affectedSales, now);
+        var batch = batch(stocks, claims, affectedSales, now);
         var possiblyShort =
                 stocks.stream().filter(stock -> withAllClaims || stock.missing() > 0).toList();
         if (!possiblyShort.isEmpty()) {
@@ -79,11 +79,7 @@ class JdbcStockRepository implements StockRepository {
     }
 
     private StockBatch batch(
-            List<Stock> stocks,
-            List<Hold> orderHolds,
-            List<Hold> expired,
-            Set<SaleId> sales,
-            Instant now) {
+            List<Stock> stocks, List<Hold> orderHolds, Set<SaleId> sales, Instant now) {
         var backordered = stocks.stream().filter(stock -> stock.waiting() > 0).toList();
         if (!backordered.isEmpty()) {
             var heads = holds.firstBackorders(backordered);
@@ -92,16 +88,11 @@ class JdbcStockRepository implements StockRepository {
         }
 
         Set<SaleId> affectedSales = new HashSet<>(sales);
-        Stream.concat(orderHolds.stream(), expired.stream())
+        orderHolds.stream()
                 .flatMap(hold -> Stream.ofNullable(hold.saleId()))
                 .forEach(affectedSales::add);
         return new StockBatch(
-                now,
-                stocks,
-                allotments.of(affectedSales),
-                earmarks.of(stocks),
-                orderHolds,
-                expired);
+                now, stocks, allotments.of(affectedSales), earmarks.of(stocks), orderHolds);
     }
 
     private List<Stock> lockStocks(Set<ProductId> products, Set<SaleId> sales) {
@@ -185,13 +176,7 @@ class JdbcStockRepository implements StockRepository {
                         """
                         select s.product_id as value
                         from stock s
-                        where (s.held > 0
-                               and exists (select 1
-                                           from stock_hold h
-                                           where h.product_id = s.product_id
-                                             and h.state = 'HELD'
-                                             and h.expires_at <= :now))
-                           or (s.missing > 0
+                        where (s.missing > 0
                                and exists (select 1
                                            from stock_hold h
                                            where h.order_id = any(s.short_orders) and h.sent))
@@ -218,29 +203,22 @@ class JdbcStockRepository implements StockRepository {
     }
 
     @Override
-    public Holds holds(Instant now, Instant horizon) {
+    public Holds holds() {
         return jdbc.sql(
                         """
-                        select held, expiring, overdue, waiting, waiting_since
-                        from (select count(*) as held,
-                                     count(*) filter (where expires_at between :now and :soon)
-                                         as expiring,
-                                     count(*) filter (where expires_at < :now) as overdue
-                              from stock_hold
-                              where state = 'HELD') as held,
+                        select held, waiting, waiting_since
+                        from (select count(*) as held from stock_hold where state = 'HELD') as held,
                              (select count(*) as waiting, min(created_at) as waiting_since
                               from stock_hold
                               where state = 'BACKORDERED') as waiting
                         """)
-                .param("now", utc(now))
-                .param("soon", utc(horizon))
                 .query(Holds.class)
                 .single();
     }
 
     @Override
-    public void keepHolds(Instant from, Instant until) {
-        holds.keep(from, until);
+    public List<Hold> unpaidBefore(Instant time) {
+        return holds.unpaidBefore(time);
     }
 
     @Override

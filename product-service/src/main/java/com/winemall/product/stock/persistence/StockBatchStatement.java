@@ -22,15 +22,15 @@ final class StockBatchStatement {
             holds as (
                 insert into stock_hold (
                     order_id, product_id, customer_id, sale_id, command_id, quantity,
-                    state, title, unit_price, expires_at, backorder_seq, announced_position,
-                    wait_until, hold_after_backorder, reason, available, restocked, written_off, created_at, updated_at)
+                    state, title, unit_price, backorder_seq, announced_position,
+                    wait_until, reason, available, restocked, written_off, created_at, updated_at)
                 select *, :now, :now
                 from unnest(
                     :orders::uuid[], :products::uuid[], :customers::uuid[], :sales::uuid[],
                     :commands::text[], :quantities::integer[], :states::text[],
-                    :titles::jsonb[], :prices::bigint[], :expiries::timestamptz[],
+                    :titles::jsonb[], :prices::bigint[],
                     :places::bigint[], :positions::integer[], :waits::timestamptz[],
-                    :holdsAfterBackorder::bigint[], :reasons::text[], :availables::integer[],
+                    :reasons::text[], :availables::integer[],
                     :restockedUnits::integer[], :writtenOffs::integer[])
                 where (select valid from validation)
                 on conflict (order_id, product_id) do update
@@ -38,7 +38,6 @@ final class StockBatchStatement {
                     sale_id = excluded.sale_id,
                     title = excluded.title,
                     unit_price = excluded.unit_price,
-                    expires_at = excluded.expires_at,
                     reason = excluded.reason,
                     available = excluded.available,
                     restocked = excluded.restocked,
@@ -95,11 +94,9 @@ final class StockBatchStatement {
                 .addValue("states", texts(rows, HoldRow::state))
                 .addValue("titles", texts(rows, HoldRow::title))
                 .addValue("prices", longs(rows, row -> row.hold().unitPrice()))
-                .addValue("expiries", texts(rows, HoldRow::expiresAt))
                 .addValue("places", texts(rows, HoldRow::sequence))
                 .addValue("positions", texts(rows, HoldRow::position))
                 .addValue("waits", texts(rows, HoldRow::waitUntil))
-                .addValue("holdsAfterBackorder", texts(rows, HoldRow::holdAfterBackorder))
                 .addValue("reasons", texts(rows, HoldRow::reason))
                 .addValue("availables", texts(rows, HoldRow::available))
                 .addValue("restockedUnits", ints(rows, HoldRow::restocked))

@@ -28,7 +28,6 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
-import java.time.Clock;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +50,6 @@ class StockController {
     private final OpenOrderRepository openOrders;
     private final IdempotencyService idempotency;
     private final StockQueryRepository queries;
-    private final Clock clock;
 
     StockController(
             TransactionTemplate transaction,
@@ -59,15 +57,13 @@ class StockController {
             CorrectStockHandler correcting,
             OpenOrderRepository openOrders,
             IdempotencyService idempotency,
-            StockQueryRepository queries,
-            Clock clock) {
+            StockQueryRepository queries) {
         this.transaction = transaction;
         this.receiving = receiving;
         this.correcting = correcting;
         this.openOrders = openOrders;
         this.idempotency = idempotency;
         this.queries = queries;
-        this.clock = clock;
     }
 
     /// @param id the product ID
@@ -82,8 +78,7 @@ class StockController {
     @ProblemCodes("404 PRODUCT_NOT_FOUND")
     @GetMapping("/stock")
     StockView stock(@PathVariable UUID id) {
-        return queries.stock(new ProductId(id), clock.instant())
-                .orElseThrow(() -> ProductProblem.notFound(id));
+        return queries.stock(new ProductId(id)).orElseThrow(() -> ProductProblem.notFound(id));
     }
 
     /// @param id the product ID

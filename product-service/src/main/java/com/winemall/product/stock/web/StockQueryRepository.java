@@ -1,7 +1,5 @@
 package com.winemall.product.stock.web;
 
-import static com.winemall.starter.database.jdbc.SqlTimes.utc;
-
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
@@ -26,20 +24,19 @@ class StockQueryRepository {
         this.jdbc = jdbc;
     }
 
-    Optional<StockView> stock(ProductId id, Instant now) {
+    Optional<StockView> stock(ProductId id) {
         return jdbc.sql(
                         """
-                        select s.product_id, s.on_hand, holds.live + sales.allotted as held,
+                        select s.product_id, s.on_hand, holds.units + sales.allotted as held,
                                sales.allotted,
                                case
                                    when not s.for_sale then 0
-                                   -- Units of expired holds belong to the backorders.
                                    when s.waiting > 0 then least(s.open_units, s.on_hand - s.held)
-                                   else s.on_hand - holds.live - sales.allotted
+                                   else s.on_hand - holds.units - sales.allotted
                                end as available,
                                case
                                    when s.waiting > 0
-                                   then s.on_hand - holds.live - sales.allotted
+                                   then s.on_hand - holds.units - sales.allotted
                                             - least(s.open_units, s.on_hand - s.held)
                                    else 0
                                end as kept_for_backorders,
@@ -47,24 +44,14 @@ class StockQueryRepository {
                                head.quantity as first_backorder_quantity,
                                s.waiting, s.missing, ledger.units as movements_total,
                                abs(s.on_hand - ledger.units)
-                                   + abs(s.held - holds.live - holds.overdue - sales.remaining) as drift
+                                   + abs(s.held - holds.units - sales.allotted) as drift
                         from stock s
                         cross join lateral (
-                            select coalesce(sum(h.quantity) filter (where h.expires_at > :now), 0)
-                                       as live,
-                                   coalesce(sum(h.quantity) filter (where h.expires_at <= :now), 0)
-                                       as overdue,
-                                   coalesce(sum(h.quantity) filter (where h.expires_at <= :now
-                                                                      and a.state = 'OPEN'), 0)
-                                       as overdue_of_sales
-                            from stock_hold h
-                            left join stock_allotment a
-                              on a.sale_id = h.sale_id and a.state = 'OPEN'
-                            where h.product_id = s.product_id and h.state = 'HELD') holds
+                            select coalesce(sum(quantity), 0) as units
+                            from stock_hold
+                            where product_id = s.product_id and state = 'HELD') holds
                         cross join lateral (
-                            -- The units of a sale's expired hold are the sale's again.
-                            select coalesce(sum(remaining), 0) as remaining,
-                                   coalesce(sum(remaining), 0) + holds.overdue_of_sales as allotted
+                            select coalesce(sum(remaining), 0) as allotted
                             from (select remaining
                                   from stock_allotment
                                   where product_id = s.product_id and state = 'OPEN'
@@ -82,7 +69,6 @@ class StockQueryRepository {
                         where s.product_id = :id
                         """)
                 .param("id", id.value())
-                .param("now", utc(now))
                 .query(RecordMapper.of(StockView.class))
                 .optional();
     }
@@ -172,7 +158,7 @@ class StockQueryRepository {
     ///
     /// @param productId the product ID
     /// @param onHand the number of unsold units, including reserved ones
-    /// @param held the number of units reserved by unexpired holds and sales
+    /// @param held the number of units reserved by holds and sales
     /// @param allotted the number of units that scheduled and open sales have left to sell
     /// @param available the number of units that can be ordered now
     /// @param waiting the number of backorders

@@ -11,7 +11,6 @@ import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.StockCommand;
 import com.winemall.contracts.product.StockCommand.AdjustHold;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
-import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.StockReply;
 import com.winemall.contracts.reply.StockReply.HoldAdjusted;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
@@ -51,20 +50,6 @@ class AdjustHoldTest {
         assertThat(handle(StockCommands.commit(ORDER, LINES))).isInstanceOf(StockCommitted.class);
         assertThat(stocks.movements())
                 .containsExactly(new StockMovement(ALMAVIVA, Kind.SOLD, -2, ORDER.toString()));
-    }
-
-    @Test
-    void an_adjusted_order_can_have_more_time_to_pay() {
-        var later = NOON.plus(Duration.ofHours(1));
-        handle(adjust(4, left(BAROLO, 0, 0)));
-
-        var replies =
-                stocks.inOneTransaction(
-                        NOON,
-                        batch -> List.of(batch.handle(StockCommands.extend(ORDER, later, LINES))));
-
-        assertThat(replies).first().isInstanceOf(HoldExtended.class);
-        assertThat(stocks.stock(BAROLO).available()).isEqualTo(1);
     }
 
     @Test

@@ -10,7 +10,6 @@ import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.AllotmentCommand;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.ProductCommand;
-import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.StockCommand;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReduced;
@@ -76,9 +75,7 @@ class AllotmentSimulation {
                         "StockRejected",
                         "StockBackordered",
                         "StockCommitted",
-                        "StockCommitRejected",
-                        "HoldExtended",
-                        "HoldNotExtended");
+                        "StockCommitRejected");
     }
 
     private static final class World {
@@ -157,10 +154,6 @@ class AllotmentSimulation {
                     reply = batch.handle(ofOrder);
                     expected = naive.handle(ofOrder, now);
                 }
-                case ExtendHold extend -> {
-                    reply = batch.handle(extend);
-                    expected = naive.handle(extend);
-                }
             }
             story.add(reply);
             assertThat(reply).as(this::deliver).isEqualTo(expected);
@@ -180,10 +173,7 @@ class AllotmentSimulation {
             }
             var order = orders.get(random.nextInt(ORDERS));
             var line = order.lines().getFirst();
-            return switch (random.nextInt(7)) {
-                case 6 ->
-                        StockCommands.extend(
-                                order.orderId(), now.plusSeconds(random.nextInt(900)), line);
+            return switch (random.nextInt(6)) {
                 case 0 -> StockCommands.commit(order.orderId(), line);
                 case 1 -> StockCommands.returnStock(order.orderId(), line);
                 // Sold units are not released: the saga never does that.

@@ -1,6 +1,5 @@
 package com.winemall.product.stock.core;
 
-import static com.winemall.product.stock.core.StockCommands.HOLD;
 import static com.winemall.product.stock.core.StockCommands.commit;
 import static com.winemall.product.stock.core.StockCommands.release;
 import static com.winemall.product.stock.core.StockCommands.reserve;
@@ -33,7 +32,6 @@ import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 import com.winemall.contracts.reply.StockReply;
-import com.winemall.contracts.reply.StockReply.StockCommitRejected;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReserved;
@@ -373,7 +371,6 @@ class AllotmentTest {
                                 order(1),
                                 List.of(line(ALMAVIVA, SALE_PRICE, 3)),
                                 false,
-                                NOON.plus(HOLD),
                                 null));
         assertThat(stocks.allotted(ALMAVIVA)).isEqualTo(5);
         assertThat(stocks.stock(ALMAVIVA).held()).isEqualTo(8);
@@ -487,9 +484,8 @@ class AllotmentTest {
         assertThat(stocks.allotted(ALMAVIVA)).as("released").isEqualTo(1);
         handle(returnStock(order(2), units(ALMAVIVA, 2)));
         assertThat(stocks.allotted(ALMAVIVA)).as("returned after payment").isEqualTo(3);
-        now = NOON.plus(HOLD);
-        stocks.inOneTransaction(now, _ -> List.of());
-        assertThat(stocks.allotted(ALMAVIVA)).as("run out").isEqualTo(6);
+        handle(release(order(3), units(ALMAVIVA, 3)));
+        assertThat(stocks.allotted(ALMAVIVA)).isEqualTo(6);
 
         assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(6);
         assertThat(stocks.stock(ALMAVIVA).held()).isEqualTo(6);
@@ -511,19 +507,6 @@ class AllotmentTest {
         handle(release(order(1), units(ALMAVIVA, 2)));
 
         assertThat(stocks.allotted(ALMAVIVA)).isEqualTo(6);
-    }
-
-    @Test
-    void units_of_an_expired_hold_can_be_reserved_in_the_same_transaction() {
-        stocks.put(ALMAVIVA, 1);
-        allot(SALE, ALMAVIVA, 1);
-        handle(reserve(order(1), SALE, units(ALMAVIVA, 1)));
-        now = NOON.plus(HOLD);
-
-        assertThat(handle(reserve(order(2), SALE, units(ALMAVIVA, 1))))
-                .isInstanceOf(StockReserved.class);
-        assertThat(handle(commit(order(1), units(ALMAVIVA, 1))))
-                .isInstanceOf(StockCommitRejected.class);
     }
 
     @Test
@@ -583,23 +566,10 @@ class AllotmentTest {
         handle(commit(order(2), units(ALMAVIVA, 2)));
         handle(returnStock(order(2), units(ALMAVIVA, 2)));
         assertThat(stocks.stock(ALMAVIVA).available()).as("returned").isEqualTo(3);
-        now = NOON.plus(HOLD);
+        handle(release(order(3), units(ALMAVIVA, 3)));
         handle(reserveOrBackorder(order(4), null, TOMORROW, units(ALMAVIVA, 6)));
-        assertThat(stocks.stock(ALMAVIVA).held()).as("run out").isEqualTo(6);
+        assertThat(stocks.stock(ALMAVIVA).held()).as("for the backorder").isEqualTo(6);
         assertThat(stocks.allotted(ALMAVIVA)).isZero();
-    }
-
-    @Test
-    void units_of_holds_that_expired_before_the_end_are_returned_with_the_rest() {
-        stocks.put(ALMAVIVA, 6);
-        allot(SALE, ALMAVIVA, 6);
-        handle(reserve(order(1), SALE, units(ALMAVIVA, 2)));
-        now = NOON.plus(HOLD);
-
-        var reply = handle(returnAllotment(SALE));
-
-        assertThat(reply).isEqualTo(new AllotmentReturned(reply.commandId(), SALE, 6));
-        assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(6);
     }
 
     @Test

@@ -105,15 +105,10 @@ final class InMemoryStocks {
     <R> List<R> inOneTransaction(Instant now, Function<StockBatch, List<R>> work) {
         Map<ProductId, Stock> loaded = new LinkedHashMap<>();
         stocks.values().forEach(stock -> loaded.put(stock.productId(), copyOf(stock)));
-        var expired = expire(now);
+
         var batch =
                 new StockBatch(
-                        now,
-                        loaded.values(),
-                        allotments.values(),
-                        earmarks.values(),
-                        allHolds(),
-                        expired);
+                        now, loaded.values(), allotments.values(), earmarks.values(), allHolds());
         batch.loadUnsent(unsent());
         var replies = work.apply(batch);
         stocks.putAll(loaded);
@@ -128,17 +123,6 @@ final class InMemoryStocks {
         announcements.addAll(batch.announcements());
         events.addAll(batch.events());
         return replies;
-    }
-
-    private List<Hold> expire(Instant now) {
-        List<Hold> expired = new ArrayList<>();
-        for (var hold : allHolds()) {
-            if (hold.state() instanceof State.Held(var until) && !until.isAfter(now)) {
-                expired.add(hold.to(new State.Expired(until)));
-            }
-        }
-        expired.forEach(this::store);
-        return expired;
     }
 
     private Stock copyOf(Stock stock) {

@@ -14,7 +14,6 @@ import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.product.AllotmentCommand.PromiseAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
-import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.StockCommand;
 import com.winemall.contracts.product.StockCommand.AdjustHold;
 import com.winemall.contracts.product.StockCommand.CommitStock;
@@ -26,9 +25,6 @@ import com.winemall.contracts.reply.AllotmentReply.AllotmentReduced;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
-import com.winemall.contracts.reply.ExtensionReply;
-import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
-import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.contracts.reply.StockReply;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitRejected;
@@ -67,11 +63,9 @@ final class NaiveStock {
         onHand.put(wine, units);
     }
 
-    /// Ends expired holds and waits before anything else happens.
+    /// Ends expired waits before anything else happens.
     void passTimeTo(Instant now) {
-        owners.values().stream()
-                .filter(it -> it.state == State.HELD && !it.heldUntil.isAfter(now))
-                .forEach(it -> it.state = State.EXPIRED);
+
         owners.values().forEach(it -> it.joinedBefore = true);
         serveLines(now);
     }
@@ -94,7 +88,7 @@ final class NaiveStock {
     StockReply handle(StockCommand command, Instant now) {
         var reply =
                 switch (command) {
-                    case ReserveStock reserve -> reserve(reserve, now);
+                    case ReserveStock reserve -> reserve(reserve);
                     case CommitStock commit -> commit(commit);
                     case AdjustHold _ ->
                             throw new IllegalArgumentException("the orders here have one line");
@@ -109,18 +103,6 @@ final class NaiveStock {
                 };
         serveLines(now);
         return reply;
-    }
-
-    ExtensionReply handle(ExtendHold command) {
-        var owner = owners.get(command.orderId());
-        boolean held = owner != null && owner.state == State.HELD;
-        if (!held || (!owner.heldUntil.equals(command.until()) && !line(owner.wine).isEmpty())) {
-            return new HoldNotExtended(command.commandId(), command.orderId());
-        }
-        if (owner.heldUntil.isBefore(command.until())) {
-            owner.heldUntil = command.until();
-        }
-        return new HoldExtended(command.commandId(), command.orderId(), command.until());
     }
 
     void receive(ProductId wine, int units, Instant now) {
@@ -266,7 +248,7 @@ final class NaiveStock {
         return new AllotmentReturned(command.commandId(), sale.id, sale.returned);
     }
 
-    private StockReply reserve(ReserveStock command, Instant now) {
+    private StockReply reserve(ReserveStock command) {
         var existing = owners.get(command.orderId());
         if (existing != null) {
             return existing.reply(command);
@@ -285,7 +267,7 @@ final class NaiveStock {
         if (owner.sale == null && !takingOrders.getOrDefault(owner.wine, true)) {
             owner.reject(CancelReason.PRODUCT_NOT_FOUND, 0);
         } else if (available >= line.quantity()) {
-            owner.hold(now.plus(command.holdFor()));
+            owner.state = State.HELD;
             if (owner.sale == null) {
                 sellOpenUnits(owner.wine, owner.quantity);
             }
@@ -316,8 +298,6 @@ final class NaiveStock {
         if (owner != null && owner.state == State.HELD) {
             owner.state = State.COMMITTED;
             onHand.merge(owner.wine, -owner.quantity, Integer::sum);
-        } else if (owner != null && owner.state == State.EXPIRED) {
-            owner.state = State.RELEASED;
         }
         return isSold(command.orderId())
                 ? new StockCommitted(command.commandId(), command.orderId())
@@ -332,7 +312,7 @@ final class NaiveStock {
                         _ -> new Owner(null, line.productId(), line.quantity(), null, 0));
         switch (owner.state) {
             case NONE -> owner.state = last;
-            case HELD, BACKORDERED, EXPIRED -> owner.state = State.RELEASED;
+            case HELD, BACKORDERED -> owner.state = State.RELEASED;
             case COMMITTED -> {
                 owner.state = last;
                 onHand.merge(owner.wine, owner.quantity, Integer::sum);
@@ -352,7 +332,7 @@ final class NaiveStock {
                     head.reject(CancelReason.WAIT_EXPIRED, free(wine));
                 } else if (free(wine) >= head.quantity) {
                     head.isBackorder = true;
-                    head.hold(now.plus(command.holdForAfterBackorder()));
+                    head.state = State.HELD;
                     openUnits.computeIfPresent(wine, (_, units) -> Math.min(units, free(wine)));
                 } else {
                     break;
@@ -368,7 +348,6 @@ final class NaiveStock {
         BACKORDERED,
         REJECTED,
         COMMITTED,
-        EXPIRED,
         RELEASED,
         RETURNED
     }
@@ -407,7 +386,6 @@ final class NaiveStock {
         private final @Nullable SaleId sale;
         private final long price;
         private State state = State.NONE;
-        private Instant heldUntil = Instant.MIN;
         private boolean isBackorder;
 
         /// A new backorder is served in the next poll at the earliest.
@@ -430,11 +408,6 @@ final class NaiveStock {
             this.price = price;
         }
 
-        private void hold(Instant until) {
-            state = State.HELD;
-            heldUntil = until;
-        }
-
         private void reject(CancelReason rejectionReason, int availableUnits) {
             state = State.REJECTED;
             reason = rejectionReason;
@@ -443,7 +416,7 @@ final class NaiveStock {
 
         private StockReply reply(ReserveStock request) {
             return switch (state) {
-                case HELD, COMMITTED, EXPIRED ->
+                case HELD, COMMITTED ->
                         new StockReserved(
                                 request.commandId(),
                                 request.orderId(),
@@ -456,7 +429,6 @@ final class NaiveStock {
                                                 price,
                                                 quantity)),
                                 isBackorder,
-                                heldUntil,
                                 null);
                 case BACKORDERED ->
                         new StockBackordered(

@@ -192,7 +192,7 @@ class ReorderNeedTest {
     }
 
     private static StockBatch batchOf(Stock... stocks) {
-        return new StockBatch(NOON, List.of(stocks), List.of(), List.of(), List.of(), List.of());
+        return new StockBatch(NOON, List.of(stocks), List.of(), List.of(), List.of());
     }
 
     private static Stock stockOf(int units, @Nullable ReorderPolicy reorder) {
@@ -211,8 +211,6 @@ class ReorderNeedTest {
                 List.of(lines),
                 whenOutOfStock,
                 null,
-                Duration.ofMinutes(6),
-                Duration.ofMinutes(11),
                 NOON.plus(Duration.ofDays(1)),
                 null);
     }

@@ -7,14 +7,12 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
-import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.pricing.PricedLine;
-import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.ProductEvent.StockDepleted;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
 import com.winemall.contracts.product.StockCommand;
@@ -22,9 +20,6 @@ import com.winemall.contracts.product.StockCommand.CommitStock;
 import com.winemall.contracts.product.StockCommand.ReleaseStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
-import com.winemall.contracts.reply.ExtensionReply;
-import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
-import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.contracts.reply.StockReply;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitRejected;
@@ -42,8 +37,6 @@ import org.junit.jupiter.api.Test;
 class StockBatchTest {
 
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
-    private static final Duration HOLD = Duration.ofMinutes(6);
-    private static final Duration HOLD_AFTER_BACKORDER = Duration.ofMinutes(11);
     private static final Instant WAIT_UNTIL = NOON.plus(Duration.ofDays(1));
 
     private static final ProductId ALMAVIVA = new ProductId(new UUID(0, 1));
@@ -62,7 +55,7 @@ class StockBatchTest {
 
         var reply = reserve(order(1), units(ALMAVIVA, 4));
 
-        assertThat(reply).isEqualTo(reserved(order(1), NOON.plus(HOLD), line(ALMAVIVA, 4)));
+        assertThat(reply).isEqualTo(reserved(order(1), line(ALMAVIVA, 4)));
         assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(1);
     }
 
@@ -97,7 +90,6 @@ class StockBatchTest {
                 .isEqualTo(
                         reserved(
                                 order(1),
-                                NOON.plus(HOLD),
                                 new PricedLine(
                                         ALMAVIVA,
                                         LocalizedText.of(
@@ -136,7 +128,7 @@ class StockBatchTest {
         assertThat(reserve(order(1), units(ALMAVIVA, 3), units(ALMAVIVA, 3)))
                 .isEqualTo(stockOut(order(1), shortage(ALMAVIVA, 6, 5)));
         assertThat(reserve(order(2), units(ALMAVIVA, 3), units(ALMAVIVA, 2)))
-                .isEqualTo(reserved(order(2), NOON.plus(HOLD), line(ALMAVIVA, 5)));
+                .isEqualTo(reserved(order(2), line(ALMAVIVA, 5)));
     }
 
     @Test
@@ -220,10 +212,10 @@ class StockBatchTest {
     }
 
     @Test
-    void missing_and_expired_holds_cannot_be_committed() {
+    void missing_and_released_holds_cannot_be_committed() {
         stocks.put(ALMAVIVA, 5);
         reserve(order(1), units(ALMAVIVA, 4));
-        now = NOON.plus(HOLD);
+        release(order(1), units(ALMAVIVA, 4));
 
         assertThat(commit(order(1), units(ALMAVIVA, 4)))
                 .isEqualTo(new StockCommitRejected(commitId(order(1)), order(1)));
@@ -357,145 +349,14 @@ class StockBatchTest {
     // Expired holds.
 
     @Test
-    void an_expired_hold_does_not_count() {
+    void a_hold_lasts_until_the_saga_ends_it() {
         stocks.put(ALMAVIVA, 5);
         reserve(order(1), units(ALMAVIVA, 4));
 
-        now = NOON.plus(HOLD).minusMillis(1);
+        now = NOON.plus(Duration.ofDays(365));
+
         assertThat(reserve(order(2), units(ALMAVIVA, 4))).isInstanceOf(StockRejected.class);
-        now = NOON.plus(HOLD);
-        assertThat(reserve(order(3), units(ALMAVIVA, 4))).isInstanceOf(StockReserved.class);
-    }
-
-    @Test
-    void a_duplicate_command_with_an_expired_hold_gets_the_same_reply() {
-        stocks.put(ALMAVIVA, 5);
-        var first = reserve(order(1), units(ALMAVIVA, 4));
-        now = NOON.plus(HOLD.multipliedBy(2));
-
-        assertThat(reserve(order(1), units(ALMAVIVA, 4))).isEqualTo(first);
-        assertThat(stocks.stock(ALMAVIVA).held()).isZero();
-    }
-
-    @Test
-    void a_hold_is_extended_while_no_order_is_backordered() {
-        stocks.put(ALMAVIVA, 5);
-        reserve(order(1), units(ALMAVIVA, 4));
-        var until = NOON.plus(HOLD.multipliedBy(2));
-
-        assertThat(extend(order(1), until)).isInstanceOf(HoldExtended.class);
-
-        now = NOON.plus(HOLD);
-        assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(1);
         assertThat(commit(order(1), units(ALMAVIVA, 4))).isInstanceOf(StockCommitted.class);
-    }
-
-    @Test
-    void a_hold_is_not_extended_when_there_are_backorders_or_it_has_ended() {
-        stocks.put(ALMAVIVA, 5);
-        reserve(order(1), units(ALMAVIVA, 4));
-        var until = NOON.plus(HOLD.multipliedBy(2));
-        var granted = extend(order(1), until);
-        waitFor(order(2), units(ALMAVIVA, 4));
-
-        assertThat(extend(order(1), until)).as("asked again").isEqualTo(granted);
-        assertThat(extend(order(1), until.plusSeconds(1))).isInstanceOf(HoldNotExtended.class);
-        now = until;
-        assertThat(extend(order(1), until.plusSeconds(1))).isInstanceOf(HoldNotExtended.class);
-    }
-
-    @Test
-    void time_that_the_shop_has_granted_does_not_depend_on_backorders() {
-        stocks.put(ALMAVIVA, 5);
-        reserve(order(1), units(ALMAVIVA, 4));
-        waitFor(order(2), units(ALMAVIVA, 4));
-
-        assertThat(grantTime(order(1))).isInstanceOf(HoldExtended.class);
-    }
-
-    @Test
-    void time_that_the_shop_has_granted_renews_an_expired_hold() {
-        stocks.put(ALMAVIVA, 5);
-        reserve(order(1), units(ALMAVIVA, 4));
-        now = NOON.plus(HOLD);
-
-        assertThat(grantTime(order(1))).isInstanceOf(HoldExtended.class);
-
-        assertThat(reserve(order(2), units(ALMAVIVA, 2))).isInstanceOf(StockRejected.class);
-        assertThat(commit(order(1), units(ALMAVIVA, 4))).isInstanceOf(StockCommitted.class);
-    }
-
-    @Test
-    void an_expired_hold_is_not_renewed_once_its_units_are_taken_or_its_order_has_ended() {
-        stocks.put(ALMAVIVA, 8);
-        reserve(order(1), units(ALMAVIVA, 4));
-        reserve(order(2), units(ALMAVIVA, 1));
-        now = NOON.plus(HOLD);
-        reserve(order(3), units(ALMAVIVA, 5));
-        release(order(2), units(ALMAVIVA, 1));
-
-        assertThat(List.of(grantTime(order(1)), grantTime(order(2))))
-                .hasOnlyElementsOfType(HoldNotExtended.class);
-    }
-
-    @Test
-    void a_rejected_renewal_stays_rejected_when_the_units_are_free_again() {
-        stocks.put(ALMAVIVA, 5);
-        reserve(order(1), units(ALMAVIVA, 4));
-        now = NOON.plus(HOLD);
-        reserve(order(2), units(ALMAVIVA, 5));
-        assertThat(grantTime(order(1))).isInstanceOf(HoldNotExtended.class);
-
-        release(order(2), units(ALMAVIVA, 5));
-
-        assertThat(grantTime(order(1))).isInstanceOf(HoldNotExtended.class);
-    }
-
-    @Test
-    void a_rejected_commit_stays_rejected_after_a_late_extension() {
-        stocks.put(ALMAVIVA, 5);
-        reserve(order(1), units(ALMAVIVA, 4));
-        now = NOON.plus(HOLD);
-        assertThat(commit(order(1), units(ALMAVIVA, 4))).isInstanceOf(StockCommitRejected.class);
-
-        assertThat(grantTime(order(1))).isInstanceOf(HoldNotExtended.class);
-
-        assertThat(commit(order(1), units(ALMAVIVA, 4))).isInstanceOf(StockCommitRejected.class);
-    }
-
-    @Test
-    void time_that_the_shop_has_granted_leaves_sold_units_sold() {
-        stocks.put(ALMAVIVA, 5);
-        reserve(order(1), units(ALMAVIVA, 4));
-        commit(order(1), units(ALMAVIVA, 4));
-
-        assertThat(grantTime(order(1))).isInstanceOf(HoldExtended.class);
-
-        now = NOON.plus(HOLD.multipliedBy(3));
-        assertThat(reserve(order(2), units(ALMAVIVA, 2))).isInstanceOf(StockRejected.class);
-    }
-
-    private ExtensionReply grantTime(OrderId order) {
-        var granted =
-                new ExtendHold(
-                        new CommandId("granted"),
-                        order,
-                        List.of(units(ALMAVIVA, 4)),
-                        NOON.plus(HOLD.multipliedBy(2)),
-                        true);
-        return stocks.inOneTransaction(now, batch -> List.of(batch.handle(granted))).getFirst();
-    }
-
-    @Test
-    void a_hold_that_lasts_long_enough_gives_no_more_time_when_there_are_backorders() {
-        stocks.put(ALMAVIVA, 5);
-        reserve(order(1), units(ALMAVIVA, 4));
-        var until = NOON.plus(HOLD).minusSeconds(2);
-        assertThat(extend(order(1), until)).isInstanceOf(HoldExtended.class);
-
-        waitFor(order(2), units(ALMAVIVA, 4));
-
-        assertThat(extend(order(1), until.plusSeconds(1))).isInstanceOf(HoldNotExtended.class);
     }
 
     // The backorder queue.
@@ -572,14 +433,12 @@ class StockBatchTest {
                                 order(1),
                                 List.of(line(ALMAVIVA, 3)),
                                 true,
-                                now.plus(HOLD_AFTER_BACKORDER),
                                 null),
                         new StockReserved(
                                 reserveId(order(2)),
                                 order(2),
                                 List.of(line(ALMAVIVA, 1)),
                                 true,
-                                now.plus(HOLD_AFTER_BACKORDER),
                                 null));
         assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(2);
     }
@@ -607,20 +466,6 @@ class StockBatchTest {
                                                         units(ALMAVIVA, 1)))));
 
         assertThat(replies.get(1)).isInstanceOf(StockRejected.class);
-        assertThat(stocks.announcements())
-                .extracting(StockReply::orderId)
-                .containsExactly(order(2));
-    }
-
-    @Test
-    void units_of_an_expired_hold_go_to_the_backorders() {
-        stocks.put(ALMAVIVA, 1);
-        reserve(order(1), units(ALMAVIVA, 1));
-        waitFor(order(2), units(ALMAVIVA, 1));
-        now = NOON.plus(HOLD);
-
-        stocks.inOneTransaction(now, _ -> List.of());
-
         assertThat(stocks.announcements())
                 .extracting(StockReply::orderId)
                 .containsExactly(order(2));
@@ -668,9 +513,7 @@ class StockBatchTest {
 
         var reply = waitFor(order(2), units(ALMAVIVA, 1));
 
-        assertThat(reply)
-                .as("although a hold has run out as well")
-                .isEqualTo(stocks.announcements().getFirst());
+        assertThat(reply).isEqualTo(stocks.announcements().getFirst());
     }
 
     @Test
@@ -694,8 +537,7 @@ class StockBatchTest {
         commit(order(2), units(ALMAVIVA, 1));
         returnStock(order(2), units(ALMAVIVA, 1));
         reserve(order(3), units(ALMAVIVA, 1));
-        now = NOON.plus(HOLD);
-        stocks.inOneTransaction(now, _ -> List.of());
+        release(order(3), units(ALMAVIVA, 1));
         reserve(order(4), units(ALMAVIVA, 1));
         receive(ALMAVIVA, 7);
 
@@ -743,28 +585,6 @@ class StockBatchTest {
                                                 units(ALMAVIVA, 2)))));
 
         assertThat(stocks.events()).containsExactly(depleted(1, now));
-    }
-
-    @Test
-    void units_left_from_an_overdue_hold_are_announced() {
-        stocks.put(ALMAVIVA, 5);
-        reserve(order(1), units(ALMAVIVA, 5));
-        now = NOON.plus(HOLD);
-
-        reserve(order(2), units(ALMAVIVA, 2));
-
-        assertThat(stocks.events()).containsExactly(depleted(1, NOON), replenished(2, 3, now));
-    }
-
-    @Test
-    void an_overdue_hold_whose_units_are_all_reserved_again_is_not_announced() {
-        stocks.put(ALMAVIVA, 5);
-        reserve(order(1), units(ALMAVIVA, 5));
-        now = NOON.plus(HOLD);
-
-        reserve(order(2), units(ALMAVIVA, 5));
-
-        assertThat(stocks.events()).containsExactly(depleted(1, NOON));
     }
 
     @Test
@@ -821,11 +641,6 @@ class StockBatchTest {
         return handle(new CommitStock(commitId(order), order, List.of(lines)));
     }
 
-    private Message extend(OrderId order, Instant until) {
-        var command = StockCommands.extend(order, until, units(ALMAVIVA, 4));
-        return stocks.inOneTransaction(now, batch -> List.of(batch.handle(command))).getFirst();
-    }
-
     private StockReply returnStock(OrderId order, OrderLine... lines) {
         return handle(new ReturnStock(returnId(order), order, List.of(lines), null));
     }
@@ -871,8 +686,6 @@ class StockBatchTest {
                 List.of(lines),
                 whenOutOfStock,
                 null,
-                HOLD,
-                HOLD_AFTER_BACKORDER,
                 WAIT_UNTIL,
                 null);
     }
@@ -903,8 +716,8 @@ class StockBatchTest {
 
     // Then.
 
-    private static StockReserved reserved(OrderId order, Instant until, PricedLine... lines) {
-        return new StockReserved(reserveId(order), order, List.of(lines), false, until, null);
+    private static StockReserved reserved(OrderId order, PricedLine... lines) {
+        return new StockReserved(reserveId(order), order, List.of(lines), false, null);
     }
 
     private static StockRejected stockOut(OrderId order, Shortage... shortages) {

@@ -11,12 +11,10 @@ import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
-import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.StockCommand.CommitStock;
 import com.winemall.contracts.product.StockCommand.ReleaseStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -24,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Creates the commands of sales and their orders. A duplicate command has the same id.
 public final class StockCommands {
-
-    public static final Duration HOLD = Duration.ofMinutes(6);
-    public static final Duration HOLD_AFTER_BACKORDER = Duration.ofMinutes(11);
 
     private static final CustomerId CUSTOMER = new CustomerId(new UUID(5, 5));
 
@@ -70,24 +65,18 @@ public final class StockCommands {
     }
 
     public static ReserveStock reserve(OrderId order, @Nullable SaleId sale, OrderLine... lines) {
-        return reserve(order, sale, HOLD, lines);
-    }
-
-    public static ReserveStock reserve(
-            OrderId order, @Nullable SaleId sale, Duration hold, OrderLine... lines) {
-        return reserve(order, sale, WhenOutOfStock.CANCEL, hold, Instant.MAX, lines);
+        return reserve(order, sale, WhenOutOfStock.CANCEL, Instant.MAX, lines);
     }
 
     public static ReserveStock reserveOrBackorder(
             OrderId order, @Nullable SaleId sale, Instant until, OrderLine... lines) {
-        return reserve(order, sale, WhenOutOfStock.BACKORDER, HOLD, until, lines);
+        return reserve(order, sale, WhenOutOfStock.BACKORDER, until, lines);
     }
 
     private static ReserveStock reserve(
             OrderId order,
             @Nullable SaleId sale,
             WhenOutOfStock whenOutOfStock,
-            Duration hold,
             Instant waitUntil,
             OrderLine... lines) {
         return new ReserveStock(
@@ -97,19 +86,12 @@ public final class StockCommands {
                 List.of(lines),
                 whenOutOfStock,
                 sale,
-                hold,
-                HOLD_AFTER_BACKORDER,
                 waitUntil,
                 null);
     }
 
     public static CommitStock commit(OrderId order, OrderLine... lines) {
         return new CommitStock(new CommandId(order + "/commit"), order, List.of(lines));
-    }
-
-    public static ExtendHold extend(OrderId order, Instant until, OrderLine... lines) {
-        return new ExtendHold(
-                new CommandId(order + "/extension"), order, List.of(lines), until, false);
     }
 
     public static ReleaseStock release(OrderId order, OrderLine... lines) {

@@ -66,9 +66,7 @@ class StockToleranceTest {
     }
 
     private static List<Object> outcome(Stock stock, List<StockCommand> commands) {
-        var batch =
-                new StockBatch(
-                        Instant.EPOCH, List.of(stock), List.of(), List.of(), List.of(), List.of());
+        var batch = new StockBatch(Instant.EPOCH, List.of(stock), List.of(), List.of(), List.of());
         var replies = commands.stream().map(command -> batch.handle(command)).toList();
         return List.of(
                 replies,

@@ -37,7 +37,7 @@ record SampleOrder(UUID id, UUID customer, List<UUID> wines) {
     String stockReserved() {
         return """
         {"commandId":"%1$s/check-stock/forward","orderId":"%1$s","lines":%2$s,
-        "fromBackorder":false,"heldUntil":"%3$s"}
+        "fromBackorder":false}
         """
                 .formatted(id, pricedLines(), deadline());
     }

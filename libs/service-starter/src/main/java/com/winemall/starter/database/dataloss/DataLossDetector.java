@@ -46,9 +46,7 @@ class DataLossDetector extends Worker {
     @Override
     public void start() {
         database = dataLossRepository.identity();
-        var downtime = dataLossRepository.sinceLastHeartbeat();
-        if (downtime.isPresent()) {
-            dataLosses.startedAfter(downtime.get());
+        if (dataLossRepository.hasHeartbeats()) {
             dataLosses.check();
             publish();
         } else {

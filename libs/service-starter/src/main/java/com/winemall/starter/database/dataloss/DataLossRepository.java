@@ -6,7 +6,6 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.starter.database.dataloss.Heartbeat.Writer;
 import com.winemall.starter.database.jdbc.RecordMapper;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -27,13 +26,11 @@ class DataLossRepository {
         return jdbc.sql("select id from database_identity").query(UUID.class).single();
     }
 
-    /// Returns empty for a new database.
-    Optional<Duration> sinceLastHeartbeat() {
-        return jdbc.sql(
-                        "select written_at, now() from database_heartbeat order by written_at desc limit 1")
-                .query((row, _) ->
-                        Duration.between(instant(row, "written_at"), instant(row, "now")))
-                .optional();
+    /// Returns false for a database on which no instance has run yet.
+    boolean hasHeartbeats() {
+        return jdbc.sql("select exists (select from database_heartbeat)")
+                .query(Boolean.class)
+                .single();
     }
 
     /// Writes a heartbeat, provided that the database has an earlier one.

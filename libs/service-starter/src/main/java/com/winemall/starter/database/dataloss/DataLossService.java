@@ -7,7 +7,6 @@ import com.winemall.starter.database.lock.QueryLock;
 import com.winemall.starter.secret.Sha256;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -43,7 +42,6 @@ public class DataLossService {
     private volatile @Nullable DataLoss open;
     private volatile @Nullable Instant lastNoticedAt;
     private volatile boolean isStartChecked;
-    private volatile Duration downtime = Duration.ZERO;
 
     DataLossService(
             DataLossRepository dataLossRepository,
@@ -69,16 +67,6 @@ public class DataLossService {
     /// changes this time. The value is cached and may be up to a second stale.
     public Optional<Instant> lastNoticedAt() {
         return Optional.ofNullable(lastNoticedAt);
-    }
-
-    /// Returns for how long no instance had written a heartbeat when this one started. After a
-    /// restore, that includes the lost period.
-    public Duration downtimeBeforeStart() {
-        return downtime;
-    }
-
-    void startedAfter(Duration downtime) {
-        this.downtime = downtime;
     }
 
     /// Reads [#lastNoticedAt] from the database.

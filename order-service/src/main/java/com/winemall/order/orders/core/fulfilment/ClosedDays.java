@@ -14,6 +14,9 @@ public record ClosedDays(List<Period> periods) {
 
     public static final ClosedDays NONE = new ClosedDays(List.of());
 
+    /// A customer who could not act has at least this long to try again.
+    public static final Duration TIME_TO_RETRY = Duration.ofMinutes(2);
+
     public ClosedDays {
         periods = periods.stream().sorted(Comparator.comparing(Period::from)).toList();
     }
@@ -21,13 +24,14 @@ public record ClosedDays(List<Period> periods) {
     /// Returns the times that pause a payment window of this length. The customer of a short one is
     /// online, and can pay during a holiday.
     public ClosedDays forWindow(Duration window) {
-        return QuietHours.isLong(window)
-                ? this
-                : new ClosedDays(periods.stream().filter(Period::isStop).toList());
+        return QuietHours.isLong(window) ? this : stopsOfAtLeast(Duration.ZERO);
     }
 
-    public boolean hasStopAfter(Instant time) {
-        return periods.stream().anyMatch(it -> it.isStop() && it.until().isAfter(time));
+    public ClosedDays stopsOfAtLeast(Duration length) {
+        return new ClosedDays(
+                periods.stream()
+                        .filter(it -> it.isStop() && !it.from().plus(length).isAfter(it.until()))
+                        .toList());
     }
 
     /// Returns when the shop opens, or has opened, after it was last closed.
@@ -39,7 +43,8 @@ public record ClosedDays(List<Period> periods) {
     }
 
     /// Moves a deadline by the time for which the shop is closed before it. A period that begins
-    /// before the deadline counts in full, so the customer has the remaining time after it.
+    /// before the deadline counts in full, so the customer has the remaining time after it. After a
+    /// stop, that is at least [#TIME_TO_RETRY].
     ///
     /// @param since the cut-off. Earlier closed time is ignored, because the deadline was not yet
     ///   running or was already extended for it
@@ -50,6 +55,9 @@ public record ClosedDays(List<Period> periods) {
             var from = period.from().isAfter(counted) ? period.from() : counted;
             if (from.isBefore(period.until()) && from.isBefore(end) && period.mattersFor(end)) {
                 end = end.plus(Duration.between(from, period.until()));
+                if (period.isStop() && end.isBefore(period.until().plus(TIME_TO_RETRY))) {
+                    end = period.until().plus(TIME_TO_RETRY);
+                }
                 counted = period.until();
             }
         }

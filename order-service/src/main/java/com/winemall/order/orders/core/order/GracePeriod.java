@@ -38,25 +38,8 @@ public final class GracePeriod {
     @Internal
     public void start() {
         if (isAvailable()) {
-            endAt(deadline().plus(LENGTH));
+            order.changeDeadline(Change.VISIBLE, it -> it.withGraceEndsAt(deadline().plus(LENGTH)));
         }
-    }
-
-    /// Lets the grace period count from now.
-    @Internal
-    public void restart(Instant now) {
-        endAt(now.plus(LENGTH));
-    }
-
-    /// Ends the grace period at the current deadline, because the stock is no longer held.
-    @Internal
-    public void revoke() {
-        endAt(deadline());
-        order.extend(deadline());
-    }
-
-    private void endAt(Instant end) {
-        order.changeDeadline(Change.VISIBLE, it -> it.withGraceEndsAt(end));
     }
 
     /// Payment at pick-up or by transfer has already extended the deadline.

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /// The ledger of an order paid offline, at pick-up or by bank transfer (ADR 87).
 ///
 /// @param choices how many times the customer has chosen a different method or store
-/// @param keptUntil the deadline that the first choice has requested
 /// @param pendingPickup the pick-up that holds the code, until the order is ready or collected
 /// @param used how much of the money counts as the order's payment, in minor units
 /// @param underpaidUntil the end of the only extension for a transfer that is too small; null until
@@ -27,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 public record OfflinePayment(
         PaymentMethod method,
         int choices,
-        Instant keptUntil,
         @Nullable Pickup pendingPickup,
         long used,
         List<MoneyEntry> entries,

@@ -27,15 +27,6 @@ public final class OfflinePaymentState {
                 && order.offlinePayment().method() == PaymentMethod.AT_PICKUP;
     }
 
-    /// Returns whether product-service has yet to confirm the deadline of an offline payment.
-    public boolean awaitsLongerHold() {
-        return order.offlinePayment() != null
-                && order.status().awaitsPayment()
-                && order.offlinePayment()
-                        .keptUntil()
-                        .isAfter(Objects.requireNonNull(order.deadline().paymentDueAt()));
-    }
-
     /// Returns whether the order is NOTPAYED although staff have recorded enough money.
     public boolean isCovered() {
         return order.offlinePayment() != null

@@ -12,6 +12,7 @@ import com.winemall.order.orders.core.order.OrderRevision.Change;
 import com.winemall.order.orders.core.pricing.Bill;
 import com.winemall.order.orders.core.pricing.Conditions;
 import com.winemall.order.orders.core.pricing.LineItem;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -87,7 +88,7 @@ public final class Order {
         return new Order(
                 pending.withConditions(conditions())
                         .withHolds(Holds.NONE.withPostponedUntil(holds().postponedUntil()))
-                        .withOfflinePayment(ledger.withKeptUntil(next.at()))
+                        .withOfflinePayment(ledger)
                         .withBilling(pending.billing().withBasis(basis)));
     }
 
@@ -141,10 +142,10 @@ public final class Order {
 
     @Internal
     public void requestPayment(Instant deadline) {
-        // The saga has set the deadline, and a stop may have delayed its outcome since.
-        var from = status() == OrderStatus.PENDING ? placement().at() : revision.now();
+
         changeDeadline(
-                Change.VISIBLE, it -> it.withPaymentDueAt(deadline).withDeadlineCountsFrom(from));
+                Change.VISIBLE,
+                it -> it.withPaymentDueAt(deadline).withDeadlineCountsFrom(revision.now()));
         move(OrderTransition.REQUEST_PAYMENT, deadline);
     }
 
@@ -216,8 +217,28 @@ public final class Order {
     }
 
     @Internal
+    public void awaitEmail() {
+        changeDeadline(Change.INTERNAL, it -> it.withEmailAwaitedSince(revision.now()));
+    }
+
+    @Internal
     public void markNotified(Instant at) {
-        changeDeadline(Change.INTERNAL, it -> it.withNotifiedAt(at));
+        changeDeadline(Change.INTERNAL, it -> it.withNotifiedAt(at).withEmailAwaitedSince(null));
+    }
+
+    @Internal
+    public void countExtension() {
+        changeDeadline(Change.INTERNAL, it -> it.withExtensions(it.extensions() + 1));
+    }
+
+    @Internal
+    public void setRetryTime(Duration total) {
+        changeDeadline(Change.INTERNAL, it -> it.withRetryTime(total));
+    }
+
+    @Internal
+    public void markDelayedByOutage() {
+        changeDeadline(Change.VISIBLE, it -> it.withIsDelayedByOutage(true));
     }
 
     @Internal
@@ -362,6 +383,12 @@ public final class Order {
     public boolean isOverdue(Instant now) {
         return status().awaitsPayment()
                 && !now.isBefore(Objects.requireNonNull(deadline().paymentDueAt()));
+    }
+
+    /// Returns whether the payment window has yet to start, because its customer has not been
+    /// emailed.
+    public boolean awaitsEmail() {
+        return deadline().emailAwaitedSince() != null && offlinePayment() == null;
     }
 
     /// Whether it has left the shop, and all its bottles or all its money were refunded since.

@@ -83,25 +83,20 @@ record CorrectionRules(Order order, OrderBatch batch) {
             new PickupRules(order, batch).undoReadiness();
         }
         var ledger = Objects.requireNonNull(order.offlinePayment());
-        var extensions = new ExtensionRules(order, batch);
-        var promised = Collections.max(List.of(extensions.latestDeadline(), ledger.keptUntil()));
+        var deadlines = new DeadlineRules(order, batch);
+        var promised = Objects.requireNonNull(order.deadline().paymentDueAt());
 
-        var least = new DeadlineRules(order, batch).windowFor(ledger.method(), TIME_TO_PAY_MIN);
+        var least = deadlines.windowFor(ledger.method(), TIME_TO_PAY_MIN);
         var remaining = Collections.max(List.of(Duration.between(paidAt, promised), least));
-        var deadline = new DeadlineRules(order, batch).startTimeToPay(remaining);
-        order.offline()
-                .setOfflinePayment(
-                        ledger.withUsed(0)
-                                .withPendingPickup(pendingPickup)
-                                .withKeptUntil(
-                                        Objects.requireNonNull(order.deadline().paymentDueAt())));
+        var deadline = deadlines.startTimeToPay(remaining);
+        order.offline().setOfflinePayment(ledger.withUsed(0).withPendingPickup(pendingPickup));
         boolean hasMoved = order.handover().addressChangedAt() != null;
         order.offline().reopen();
         if (hasMoved) {
             // A paid order keeps its price at a new address, but an unpaid one pays for its zone.
             new FulfilmentRules(order, batch).choose(Objects.requireNonNull(order.fulfilment()));
         }
-        extensions.grant(Collections.max(List.of(deadline, promised)));
+        deadlines.moveTo(deadline);
     }
 
     /// An order whose readiness was undone has no code, and gets one from the random bits of a

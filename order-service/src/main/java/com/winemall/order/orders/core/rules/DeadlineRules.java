@@ -1,14 +1,12 @@
 package com.winemall.order.orders.core.rules;
 
+import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.contracts.order.QuietHours;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.fulfilment.Pickup;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.orders.core.order.OrderStatus;
-import com.winemall.order.orders.core.payments.PaymentExtension;
-import com.winemall.order.orders.core.rules.ExtensionRules.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -17,118 +15,31 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 
-/// Extends payment and pick-up deadlines when the customer cannot use the time, or when staff grant
-/// more. A deadline is never shortened, because the customer has been notified of it.
+/// Starts and moves the deadlines to pay and to collect, which pause while the shop is closed or
+/// stopped. A deadline is never shortened, because the customer has been notified of it.
 ///
 /// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record DeadlineRules(Order order, OrderBatch batch) {
 
-    /// Staff can set a deadline up to this far ahead. The limit catches a mistyped year.
-    private static final Duration AHEAD_MAX = Duration.ofDays(90);
+    /// A shorter interruption moves a deadline, but is no reason for a customer to give up.
+    static final Duration OUTAGE_MIN = Duration.ofMinutes(1);
 
     private static final Duration DAY = Duration.ofDays(1);
 
-    /// An email delayed for longer stops withholding the bottles from the next lot.
-    private static final Duration EMAIL_DELAY_MAX = Duration.ofDays(3);
-
-    // The bounds of one extension for a bank transfer that awaits a decision.
-    private static final Duration TRANSFER_WAIT_MIN = Duration.ofMinutes(1);
-    private static final Duration TRANSFER_WAIT_MAX = Duration.ofDays(1);
-
-    /// Records when a ballot winner was emailed. Idempotent: only the first report counts.
-    public void winnerNotified(Instant at) {
-        if (order.deadline().notifiedAt() == null) {
-            order.markNotified(at);
-            skipClosedDays();
-            extendForWinnerEmail();
-        }
-    }
-
-    /// Gives a ballot winner the full payment window, starting when the email was sent, or now if
-    /// it is still unsent.
+    /// Extends a running deadline by closed days not yet accounted for.
     ///
-    /// @return whether the deadline moves, which it does when product-service has replied
-    boolean extendForWinnerEmail() {
-        if (order.terms().origin() != OrderOrigin.BALLOT
-                || order.status() != OrderStatus.NOTPAYED
-                || order.offlinePayment() != null) {
-            return false;
-        }
-        var window =
-                Objects.requireNonNullElse(
-                        order.terms().unattendedPaymentWindow(),
-                        batch.settings.timesToPay().unattendedPaymentWindow());
-        var from =
-                Collections.min(
-                        List.of(
-                                Objects.requireNonNullElse(
-                                        order.deadline().notifiedAt(), batch.now),
-                                order.placement().at().plus(EMAIL_DELAY_MAX)));
-        var end = QuietHours.deadline(from, window, batch.settings.law().zone());
-        var later = batch.closedDays().forWindow(window).postpone(end, from);
-        boolean moves =
-                later.isAfter(batch.now)
-                        && later.isAfter(Objects.requireNonNull(order.deadline().paymentDueAt()));
-        if (moves) {
-            new ExtensionRules(order, batch).grantAtLeast(later);
-        }
-        return moves;
-    }
-
-    /// Keeps an overdue order open until staff have decided about the bank transfer that is matched
-    /// to it (ADR 105). Each extension doubles the time to pay, but adds at most a day. An order
-    /// gets only one extension for transfers that do not cover it.
-    ///
-    /// @return whether the deadline moves, which it does when product-service has replied; false
-    ///   also if the stock is no longer held
-    boolean awaitTransferDecision() {
-        var ledger = order.offlinePayment();
-        if (ledger == null) {
-            return false;
-        }
-        var extensions = new ExtensionRules(order, batch);
-        // Staff may have recorded the transfer while the reply was in flight.
-        if (order.offline().isCovered() && extensions.latestDeadline().isAfter(batch.now)) {
-            extensions.grantAtLeast(extensions.latestDeadline());
-            return true;
-        }
-        var deadline = Objects.requireNonNull(order.deadline().paymentDueAt());
-        var later =
-                deadline.plusSeconds(
-                        Math.clamp(
-                                Duration.between(order.placement().at(), deadline).toSeconds(),
-                                TRANSFER_WAIT_MIN.toSeconds(),
-                                TRANSFER_WAIT_MAX.toSeconds()));
-        if (!batch.hasUndecidedTransfer(order) || extensions.wasRejected(later)) {
-            return false;
-        }
-        if (batch.undecidedAmount(order) < order.offline().amountToCover()) {
-            var granted = ledger.underpaidUntil();
-            if (granted == null) {
-                order.offline().setOfflinePayment(ledger.withUnderpaidUntil(later));
-            } else if (!granted.isAfter(deadline)) {
-                return false;
-            }
-        }
-        extensions.grantAtLeast(later);
-        return true;
-    }
-
-    /// Extends the deadline by closed days not yet accounted for.
-    ///
-    /// @return whether the deadline moves; that of a payment does so when product-service has
-    ///   replied
+    /// @return whether the deadline has moved
     public boolean skipClosedDays() {
+        return (order.status() == OrderStatus.READY || order.status() == OrderStatus.NOTPAYED)
+                && moveForClosedDays();
+    }
+
+    /// Like [#skipClosedDays], also while an attempt to pay is in progress.
+    boolean moveForClosedDays() {
         boolean isReady = order.status() == OrderStatus.READY;
-        if (!isReady && order.status() != OrderStatus.NOTPAYED) {
-            return false;
-        }
         var since = Objects.requireNonNull(order.deadline().deadlineCountsFrom());
         var all = batch.closedDays();
-        if (!all.lastEnd().isAfter(since)) {
-            return false;
-        }
-        var deadline = deadline();
+        var deadline = current();
         var closed =
                 isReady ? all : all.forWindow(Duration.between(order.placement().at(), deadline));
         if (!closed.lastEnd().isAfter(since)) {
@@ -136,56 +47,17 @@ public record DeadlineRules(Order order, OrderBatch batch) {
         }
         order.countDeadlineFrom(closed.lastEnd());
         var later = closed.postpone(deadline, since);
-        boolean moves = later.isAfter(deadline);
-        if (moves) {
-            moveTo(later);
+        if (isReady
+                || !closed.stopsOfAtLeast(Duration.ZERO)
+                        .postpone(deadline, since)
+                        .isAfter(deadline)) {
+            return moveTo(later);
         }
-        return moves;
-    }
-
-    /// Resends an unanswered extension after a stop, because product-service may return later than
-    /// this service.
-    ///
-    /// @return whether the deadline moves, which it does when product-service has replied
-    boolean awaitExtensionAfterStop() {
-        boolean moves = lacksExtensionAfterStop() && deadline().isAfter(batch.now);
-        if (moves) {
-            new ExtensionRules(order, batch).grantAtLeast(deadline());
+        if (closed.stopsOfAtLeast(OUTAGE_MIN).postpone(deadline, since).isAfter(deadline)
+                && !QuietHours.isLong(Duration.between(batch.now, later))) {
+            order.markDelayedByOutage();
         }
-        return moves;
-    }
-
-    /// Returns whether the order has met a stop, and its stock is not held for the time that the
-    /// customer is owed. Its expiry is then the shop's failure.
-    boolean lacksExtensionAfterStop() {
-        if (!batch.closedDays().hasStopAfter(order.placement().at())) {
-            return false;
-        }
-        var last = batch.extensions.find(order);
-        return last != null && last.status() != PaymentExtension.Status.GRANTED;
-    }
-
-    /// Sets the later deadline that staff have chosen. Other customers who wait for the wine do not
-    /// prevent it.
-    ///
-    /// @return [Outcome.ReplyPending] if a request is sent to product-service
-    public Outcome extendTo(Instant later) {
-        boolean isReady = order.status() == OrderStatus.READY;
-        if (!isReady && (order.status() != OrderStatus.NOTPAYED || order.isOverdue(batch.now))) {
-            return new Outcome.WrongStatus(order);
-        }
-        var currentDeadline = isReady ? deadline() : order.deadline().paymentDueAt();
-        if (later.equals(currentDeadline)) {
-            return new Outcome.Extended(order);
-        }
-        var latest = batch.now.plus(AHEAD_MAX);
-        if (later.isBefore(deadline()) || later.isAfter(latest)) {
-            return new Outcome.OutOfRange(deadline(), latest);
-        }
-        moveTo(later);
-        return isReady || order.corrections().isReopened()
-                ? new Outcome.Extended(order)
-                : new Outcome.ReplyPending(order);
+        return moveAfterOutage(later);
     }
 
     /// Returns how long a payment window lasts that starts now. A transfer's window runs only on
@@ -249,23 +121,40 @@ public record DeadlineRules(Order order, OrderBatch batch) {
             return;
         }
         if (order.hold() == null) {
-            moveTo(Collections.max(List.of(deadline(), startTimeToCollect())));
+            reschedulePickup(Collections.max(List.of(current(), startTimeToCollect())));
         } else {
-            order.setDueAt(deadline());
+            order.setDueAt(current());
         }
     }
 
-    private Instant deadline() {
+    /// Returns the deadline to collect a ready order, and otherwise that to pay.
+    Instant current() {
         return order.status() == OrderStatus.READY
                 ? pickup().collectBy()
-                : new ExtensionRules(order, batch).latestDeadline();
+                : Objects.requireNonNull(order.deadline().paymentDueAt());
     }
 
-    private void moveTo(Instant later) {
-        if (order.status() != OrderStatus.READY) {
-            new ExtensionRules(order, batch).grant(later);
-            return;
+    /// Like [#moveTo]. The customer gets an email however little the deadline moves.
+    boolean moveAfterOutage(Instant later) {
+        batch.extendedAfterOutage.add(order.id());
+        return moveTo(later);
+    }
+
+    /// @return false if the deadline is not earlier than this already
+    boolean moveTo(Instant later) {
+        if (!later.isAfter(current())) {
+            return false;
         }
+        if (order.status() == OrderStatus.READY) {
+            reschedulePickup(later);
+        } else {
+            order.extend(later);
+            batch.publish(new PaymentExtended(order.id(), order.version(), later));
+        }
+        return true;
+    }
+
+    private void reschedulePickup(Instant later) {
         order.dispatch().makeReady(pickup().until(later));
         // A store that was removed from the settings has no name or hours for the email.
         batch.settings

@@ -67,6 +67,10 @@ public record LockedOrder(Order order, OrderBatch batch) {
         return new DeadlineRules(order, batch);
     }
 
+    public LostTimeRules lostTime() {
+        return new LostTimeRules(order, batch);
+    }
+
     public RefundRules refunds() {
         return new RefundRules(order, batch);
     }

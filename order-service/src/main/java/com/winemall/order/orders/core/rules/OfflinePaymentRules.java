@@ -35,8 +35,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     /// The limit for an entry that pays the order, so that small entries cannot crowd it out.
     private static final int PAYING_ENTRIES_MAX = 2 * ENTRIES_MAX;
 
-    /// Completes the checkout, and requests a longer stock hold from product-service. Only the
-    /// first choice moves the deadline.
+    /// Completes the checkout. Only the first choice moves the deadline.
     ///
     /// @return why the method cannot be chosen, in which case the order has not changed
     public Optional<Rejection> choose(Choice choice) {
@@ -46,45 +45,32 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         if (rejection.isPresent()) {
             return rejection;
         }
-        if (order.isOverdue(batch.now)) {
-            // Otherwise a late polling job would end the order before product-service has replied.
-            order.grace().start();
-        }
-        var deadlines = new DeadlineRules(order, batch);
         var before = order.offlinePayment();
+        if (before == null) {
+            var deadlines = new DeadlineRules(order, batch);
+            deadlines.moveTo(
+                    deadlines.startTimeToPay(
+                            deadlines.windowFor(choice.method(), choice.within())));
+        }
         boolean isNew = before == null || before.method() != choice.method();
         if (isNew) {
             order.offline()
                     .setOfflinePayment(
                             before == null
                                     ? new OfflinePayment(
-                                            choice.method(),
-                                            1,
-                                            deadlines.startTimeToPay(
-                                                    deadlines.windowFor(
-                                                            choice.method(), choice.within())),
-                                            null,
-                                            0,
-                                            List.of(),
-                                            null)
+                                            choice.method(), 1, null, 0, List.of(), null)
                                     : before.changedTo(choice.method()));
         }
         payment.completeCheckout(choice.fulfilment(), choice.termsVersion(), choice.confirmedAge());
         if (isNew) {
-            order.offline()
-                    .setOfflinePayment(
-                            ledger().withPendingPickup(
-                                            order.offline().paysAtPickup()
-                                                    ? new Pickup(
-                                                            Objects.requireNonNull(
-                                                                    order.handover().storeId()),
-                                                            choice.code(),
-                                                            ledger().keptUntil())
-                                                    : null));
-        }
-        if (order.offline().awaitsLongerHold()) {
-            new ExtensionRules(order, batch).grantAtLeast(ledger().keptUntil());
-        } else if (isNew) {
+            var pickup =
+                    order.offline().paysAtPickup()
+                            ? new Pickup(
+                                    Objects.requireNonNull(order.handover().storeId()),
+                                    choice.code(),
+                                    Objects.requireNonNull(order.deadline().paymentDueAt()))
+                            : null;
+            order.offline().setOfflinePayment(ledger().withPendingPickup(pickup));
             new PaymentRequestRules(order, batch).publishInstructions();
         }
         return Optional.empty();

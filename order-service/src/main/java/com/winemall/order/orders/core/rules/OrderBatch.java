@@ -2,7 +2,6 @@ package com.winemall.order.orders.core.rules;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent;
-import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.billing.DestinationChange;
 import com.winemall.order.orders.core.fulfilment.ClosedDays;
@@ -10,7 +9,6 @@ import com.winemall.order.orders.core.fulfilment.PackingStep;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.payments.DuplicatePayment;
 import com.winemall.order.orders.core.payments.Payment;
-import com.winemall.order.orders.core.payments.PaymentExtension;
 import com.winemall.order.orders.core.payments.UndonePayment;
 import com.winemall.order.orders.core.refunds.OrderDispute;
 import com.winemall.order.orders.core.refunds.PublicHolidays;
@@ -46,7 +44,7 @@ public final class OrderBatch {
     final OrderSettings settings;
     final Supplier<UUID> ids;
     final BatchRows<Payment> payments;
-    final BatchRows<PaymentExtension> extensions;
+
     final BatchRows<Adjustment> adjustments;
     final BatchRows<Refund> refunds;
     final BatchRows<OrderDispute> disputes;
@@ -58,7 +56,7 @@ public final class OrderBatch {
     final Source<Order> otherOrders;
 
     private final List<OrderEvent> events = new ArrayList<>();
-    final List<ExtendHold> commands = new ArrayList<>();
+
     final Map<OrderId, Payment> requestedPaymentSteps = new LinkedHashMap<>();
     final List<Refund> requestedRefunds = new ArrayList<>();
     final Map<OrderId, PackingStep> packingSteps = new HashMap<>();
@@ -76,6 +74,9 @@ public final class OrderBatch {
     /// The orders whose change already reaches integrations through an order event or a saga
     /// outcome.
     final Set<OrderId> ordersWithEvent = new HashSet<>();
+
+    /// The orders whose payment deadline has moved because the shop could not take payments.
+    final Set<OrderId> extendedAfterOutage = new HashSet<>();
 
     private final Source<Order> boxes;
     private final List<Order> placed = new ArrayList<>();
@@ -99,12 +100,7 @@ public final class OrderBatch {
         locked.forEach(this::add);
         var all = orders.keySet();
         payments = new BatchRows<>(all, sources.payments, Payment::orderId, Payment::orderId);
-        extensions =
-                new BatchRows<>(
-                        all,
-                        sources.extensions,
-                        PaymentExtension::orderId,
-                        PaymentExtension::orderId);
+
         adjustments =
                 new BatchRows<>(all, sources.adjustments, Adjustment::orderId, Adjustment::id);
         refunds = new BatchRows<>(all, sources.refunds, Refund::orderId, Refund::id);
@@ -128,6 +124,10 @@ public final class OrderBatch {
                         _ -> sources.undecidedTransfers.apply(orders.values()).entrySet(),
                         Map.Entry::getKey,
                         Map.Entry::getKey);
+        // No rule may enforce a deadline that closed days have yet to move.
+        locked.stream()
+                .filter(it -> it.isOverdue(now))
+                .forEach(it -> get(it.id()).deadlines().skipClosedDays());
     }
 
     /// The order gets today's conditions, unless it reinstates one that had others.
@@ -156,6 +156,12 @@ public final class OrderBatch {
         events.add(event);
         // Each event has a webhook, or begins a step whose result has one.
         ordersWithEvent.add(event.orderId());
+    }
+
+    /// Records that an email has told the customer of this deadline, which needs no further one.
+    void emailed(Order order, Instant deadline) {
+        requestsBefore.computeIfPresent(
+                order.id(), (_, it) -> new PaymentRequest(it.method(), it.amount(), deadline));
     }
 
     /// Publishes the events derived from the batch's net changes. Call it once, after the last
@@ -261,10 +267,6 @@ public final class OrderBatch {
         return payments.changed();
     }
 
-    public List<PaymentExtension> changedExtensions() {
-        return extensions.changed();
-    }
-
     public List<Adjustment> changedAdjustments() {
         return adjustments.changed();
     }
@@ -286,7 +288,6 @@ public final class OrderBatch {
         return Stream.of(
                         changedOrders().stream().map(Order::id),
                         changedPayments().stream().map(Payment::orderId),
-                        changedExtensions().stream().map(PaymentExtension::orderId),
                         changedAdjustments().stream().map(Adjustment::orderId),
                         changedRefunds().stream().map(Refund::orderId),
                         changedDisputes().stream().map(OrderDispute::orderId),
@@ -328,11 +329,6 @@ public final class OrderBatch {
                 .filter(it -> !ordersWithEvent.contains(it.id()))
                 .<OrderEvent>map(it -> new OrderEvent.OrderUpdated(it.id(), it.version(), now))
                 .toList();
-    }
-
-    /// Returns the commands that the caller adds to the outbox.
-    public List<ExtendHold> commands() {
-        return commands;
     }
 
     /// Returns the payments whose next step, such as the capture, has to be executed after the
@@ -383,7 +379,6 @@ public final class OrderBatch {
     ///   have yet to decide about, each with the sum of those transfers
     public record Sources(
             Source<Payment> payments,
-            Source<PaymentExtension> extensions,
             Source<Adjustment> adjustments,
             Source<Refund> refunds,
             Source<OrderDispute> disputes,

@@ -40,10 +40,8 @@ final class OrderEvents {
     private OrderEvents() {}
 
     static OrderEvent.OrderPlaced placed(Order order, OrderSettings settings) {
-        var times = settings.timesToPay();
-        var unattendedPaymentWindow =
-                Objects.requireNonNullElse(
-                        order.terms().unattendedPaymentWindow(), times.unattendedPaymentWindow());
+        var unattendedPaymentWindow = settings.unattendedPaymentWindowOf(order);
+        boolean isUnattended = order.terms().origin().isUnattended();
         var rate = order.conditions().delivery();
         boolean isFree = order.placement().replaces() != null;
         // An addition to a box mostly ships free, so its first payment request assumes that.
@@ -61,9 +59,7 @@ final class OrderEvents {
                 order.checkout().mailboxHash(),
                 order.terms().whenOutOfStock(),
                 order.terms().saleId(),
-                order.terms().origin().isUnattended()
-                        ? unattendedPaymentWindow
-                        : times.paymentWindow(),
+                isUnattended ? unattendedPaymentWindow : settings.timesToPay().paymentWindow(),
                 unattendedPaymentWindow,
                 order.placement().waitUntil(),
                 order.placement().at(),
@@ -73,7 +69,8 @@ final class OrderEvents {
                 order.checkout().priceRequest(),
                 order.placement().reinstates() == null
                         ? null
-                        : order.billing().basis().priceTerms());
+                        : order.billing().basis().priceTerms(),
+                isUnattended ? Boolean.TRUE : null);
     }
 
     private static OrderLine line(Order order, LineItem line, boolean isFree) {

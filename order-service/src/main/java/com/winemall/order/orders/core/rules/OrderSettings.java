@@ -3,6 +3,7 @@ package com.winemall.order.orders.core.rules;
 import com.winemall.contracts.pricing.DeliveryRate;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.FulfilmentSettings;
+import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.orders.core.payments.PaymentMode;
 import com.winemall.order.orders.core.payments.PaymentSettings;
@@ -12,8 +13,10 @@ import com.winemall.settings.delivery.VatArea;
 import com.winemall.settings.law.ConsumerLaw;
 import com.winemall.settings.sections.TimesToPay;
 import com.winemall.settings.sections.Vat;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A snapshot of the settings that the rules depend on. The merchant can change some at run time,
@@ -62,5 +65,11 @@ public record OrderSettings(
     /// Returns the delivery rate that is assumed until a customer has given an address.
     public DeliveryRate domesticRate() {
         return fulfilment.tariff().domesticRate(law.country());
+    }
+
+    /// Returns the time to pay for a customer who may be away.
+    Duration unattendedPaymentWindowOf(Order order) {
+        return Objects.requireNonNullElse(
+                order.terms().unattendedPaymentWindow(), timesToPay.unattendedPaymentWindow());
     }
 }

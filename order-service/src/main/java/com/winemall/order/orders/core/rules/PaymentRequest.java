@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///   void an entry
 record PaymentRequest(PaymentMethod method, long amount, @Nullable Instant deadline) {
 
-    /// Returns null if the order cannot owe money, or its deadline is not confirmed yet.
+    /// Returns null if the order cannot owe money.
     static @Nullable PaymentRequest of(Order order) {
         var offline = order.offlinePayment();
         if (!order.status().awaitsPayment()) {
@@ -24,11 +24,7 @@ record PaymentRequest(PaymentMethod method, long amount, @Nullable Instant deadl
             return new PaymentRequest(
                     PaymentMethod.PROVIDER, order.total(), order.deadline().paymentDueAt());
         }
-        return order.offline().awaitsLongerHold()
-                ? null
-                : new PaymentRequest(
-                        offline.method(),
-                        order.offline().amountToCover(),
-                        order.deadline().paymentDueAt());
+        return new PaymentRequest(
+                offline.method(), order.offline().amountToCover(), order.deadline().paymentDueAt());
     }
 }

@@ -27,14 +27,12 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
 
     /// Called when an order that has a pick-up code moves to another store.
     void storeChanged() {
-        if (!order.offline().awaitsLongerHold()
-                && ledger().choices() < OfflinePayment.CHOICES_MAX) {
+        if (ledger().choices() < OfflinePayment.CHOICES_MAX) {
             order.offline().setOfflinePayment(ledger().changedTo(PaymentMethod.AT_PICKUP));
             publishInstructions();
         }
     }
 
-    /// Sends the payment instructions, once the stock is held until the deadline.
     void publishInstructions() {
         var store =
                 order.offline().paysAtPickup()
@@ -80,7 +78,7 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
                 request.amount() == 0 && !order.stateBefore().progress().status().isPaid();
         if (!request.equals(lastSent)
                 && !isCovered
-                && !isShortExtension(lastSent, request)
+                && !needsNoEmail(lastSent, request)
                 && !waitsOnlyForStaff(lastSent, request)) {
             publish(request, null);
         }
@@ -97,16 +95,22 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
         return lastSent;
     }
 
-    /// An extension of under an hour was either requested on the order's page, or is explained in
-    /// the ballot winner's email.
-    private boolean isShortExtension(@Nullable PaymentRequest lastSent, PaymentRequest request) {
-        return request.method() == PaymentMethod.PROVIDER
-                && lastSent != null
-                && lastSent.deadline() != null
-                && lastSent.amount() == request.amount()
-                && !QuietHours.isLong(
-                        Duration.between(
-                                lastSent.deadline(), Objects.requireNonNull(request.deadline())));
+    /// A payment request that is still unsent will state the new deadline. An extension of under an
+    /// hour shows on the order's page, which the customer has open unless the shop was down.
+    private boolean needsNoEmail(@Nullable PaymentRequest lastSent, PaymentRequest request) {
+        if (request.method() != PaymentMethod.PROVIDER
+                || lastSent == null
+                || lastSent.deadline() == null
+                || lastSent.amount() != request.amount()) {
+            return false;
+        }
+        var extension =
+                Duration.between(lastSent.deadline(), Objects.requireNonNull(request.deadline()));
+        return order.awaitsEmail() || (!QuietHours.isLong(extension) && !isAfterOutage());
+    }
+
+    private boolean isAfterOutage() {
+        return batch.extendedAfterOutage.contains(order.id());
     }
 
     /// A customer whose transfer has arrived might pay again if a later deadline were emailed.
@@ -132,7 +136,8 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
                         batch.now,
                         OrderEvents.items(order),
                         order.bill().discount(),
-                        OrderEvents.savings(order, order.bill())));
+                        OrderEvents.savings(order, order.bill()),
+                        isAfterOutage() ? Boolean.TRUE : null));
     }
 
     private OfflinePayment ledger() {

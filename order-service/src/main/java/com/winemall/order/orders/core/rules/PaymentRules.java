@@ -104,7 +104,15 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// Records that the customer's payment has to wait for those of others.
     public void queued() {
         if (rejection(order, batch.settings.fulfilment(), batch.now).isEmpty()) {
-            new GraceRules(order, batch).coverWait();
+            order.grace().setCustomerAtProvider(true);
+            lostTime().turnedAway();
+        }
+    }
+
+    /// Records that the provider could not open its payment page.
+    public void providerUnavailable() {
+        if (rejection(order, batch.settings.fulfilment(), batch.now).isEmpty()) {
+            lostTime().turnedAway();
         }
     }
 
@@ -136,10 +144,14 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// @return the payment, leased for `PaymentSteps.authorizeOrRecover`; empty if there is a
     ///   [#rejection], or while another order of its combined shipment is being paid
     public Optional<Payment> start(PaymentToken token) {
-        return rejection(order, batch.settings.fulfilment(), batch.now).isPresent()
-                        || new BoxRules(order, batch).awaitsOtherPayment()
-                ? Optional.empty()
-                : Optional.of(startAttempt(token));
+        if (rejection(order, batch.settings.fulfilment(), batch.now).isPresent()) {
+            return Optional.empty();
+        }
+        if (new BoxRules(order, batch).awaitsOtherPayment()) {
+            lostTime().turnedAway();
+            return Optional.empty();
+        }
+        return Optional.of(startAttempt(token));
     }
 
     /// Like [#start(PaymentToken)], but changes nothing if [#totalIncreaseRejection] rejects it.
@@ -214,8 +226,9 @@ public record PaymentRules(Order order, OrderBatch batch) {
             }
             case NotProcessed(var reason) -> {
                 if (response.equals(NotProcessed.RATE_LIMITED)) {
-                    new GraceRules(order, batch).coverWait();
+                    order.grace().setCustomerAtProvider(true);
                 }
+                turnedAway(payment);
                 failed(payment, reason);
             }
             case ActionRequired _ -> {
@@ -300,9 +313,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
             long amount, @Nullable String reference, boolean isCaptured) {
         var payment = batch.payments.find(order);
         if (payment != null && payment.status() == PaymentStatus.AUTHORIZING) {
-            // The payment began in time, so it counts however late its confirmation is. If the
-            // stock reservation has expired meanwhile, the saga ends the order with STOCK_LOST, and
-            // the money is returned.
+            // The payment began in time, so it counts however late its confirmation is.
             new VatRules(order, batch).applyCurrentRate();
             batch.payments.put(
                     payment.authorized(reference, isCaptured ? batch.now : null, batch.now));
@@ -339,19 +350,18 @@ public record PaymentRules(Order order, OrderBatch batch) {
     }
 
     /// Schedules a retry. An authorisation without a response is a payment in progress. A lookup,
-    /// or a payment that the bank is processing, is given up once the stock is no longer held. The
+    /// or a payment that the bank is processing, is given up a minute after the time to pay. The
     /// order then ends, and money that arrives later is refunded.
     private void scheduleRetry(Payment payment, Unknown response) {
         var grace = new GraceRules(order, batch);
         var reason = response.reason();
-        boolean isProcessing =
-                payment.status() == PaymentStatus.AUTHORIZING
-                        && response.equals(Unknown.PROCESSING);
-        if ((payment.isStatusCheckOnly() || isProcessing) && !grace.isStockHeld()) {
-            failed(payment, reason);
-            return;
-        }
         if (payment.status() == PaymentStatus.AUTHORIZING) {
+            new DeadlineRules(order, batch).moveForClosedDays();
+            if ((payment.isStatusCheckOnly() || response.equals(Unknown.PROCESSING))
+                    && !grace.mayAwaitLookup()) {
+                failed(payment, reason);
+                return;
+            }
             grace.startIfOverdue();
         }
         var retryAt = batch.now.plus(PaymentSettings.retryDelay(payment.failures()));
@@ -365,15 +375,28 @@ public record PaymentRules(Order order, OrderBatch batch) {
             new GraceRules(order, batch).startIfOverdue();
         }
         order.grace().setCustomerAtProvider(false);
+        if (payment.failures() > 0) {
+            // The customer had to wait for this result.
+            turnedAway(payment);
+        }
         failed(payment, reason);
+    }
+
+    /// The final lookup is no attempt of the customer's.
+    private void turnedAway(Payment payment) {
+        if (!payment.isStatusCheckOnly()) {
+            lostTime().turnedAway();
+        }
     }
 
     /// Lets the customer continue or try again, or ends the order if its deadline and any grace
     /// period have passed, and no bank transfer awaits a decision.
     private void failed(Payment payment, String reason) {
+        new DeadlineRules(order, batch).moveForClosedDays();
         if (!new GraceRules(order, batch).isPayable()
-                && !new DeadlineRules(order, batch).awaitTransferDecision()) {
-            consequences().endUnpaid(CancelReason.PAYMENT_TIMEOUT, reason);
+                && !lostTime().awaitEmail()
+                && !new ExtensionRules(order, batch).awaitTransferDecision()) {
+            consequences().endUnpaid(lostTime().reasonOfExpiry(), reason);
         } else {
             order.failPayment();
             batch.payments.put(payment.failed(reason, batch.now));
@@ -419,6 +442,10 @@ public record PaymentRules(Order order, OrderBatch batch) {
                             payment.withReferenceIfAbsent(intent.reference())
                                     .returning(null, batch.now));
         }
+    }
+
+    private LostTimeRules lostTime() {
+        return new LostTimeRules(order, batch);
     }
 
     private ConsequenceRules consequences() {

@@ -73,6 +73,9 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
             // A backorder may have waited for months, and its page shows the VAT.
             new VatRules(order, batch).applyCurrentRate();
             order.requestPayment(completed.paymentDueAt());
+            if (order.total() > 0) {
+                new LostTimeRules(order, batch).becamePayable(completed);
+            }
             var box = order.placement().requestedBoxId();
             if (box != null) {
                 new BoxRules(order, batch).joinRequestedBox(box);

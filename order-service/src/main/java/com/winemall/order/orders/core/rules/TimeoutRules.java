@@ -4,8 +4,6 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
-import java.util.Collections;
-import java.util.List;
 
 /// Decides what happens when an order's timer fires.
 record TimeoutRules(Order order, OrderBatch batch) {
@@ -26,22 +24,15 @@ record TimeoutRules(Order order, OrderBatch batch) {
                     return;
                 }
                 if (!order.isOverdue(batch.now)) {
-                    throw new IllegalStateException(
-                            order.id() + " has not missed its payment deadline");
+                    // The batch has moved the deadline for the time in which the shop was closed.
+                    order.setDueAt(order.deadline().paymentDueAt());
+                    return;
                 }
-                // The deadline moves if the shop is closed, if a ballot's winner was emailed late,
-                // or if staff have yet to review a bank transfer for this order.
-                if (deadlines().skipClosedDays()
-                        || deadlines().awaitExtensionAfterStop()
-                        || deadlines().extendForWinnerEmail()
-                        || deadlines().awaitTransferDecision()) {
-                    // The order ends then, unless product-service has extended its hold.
-                    order.setDueAt(batch.resendAt());
-                } else if (!defersExpiry()) {
-                    end(
-                            deadlines().lacksExtensionAfterStop()
-                                    ? CancelReason.OVERDUE
-                                    : CancelReason.PAYMENT_TIMEOUT);
+                var lostTime = new LostTimeRules(order, batch);
+                if (!lostTime.awaitEmail()
+                        && !new ExtensionRules(order, batch).awaitTransferDecision()
+                        && !defersExpiry()) {
+                    end(lostTime.reasonOfExpiry());
                 }
             }
             case READY -> {
@@ -66,9 +57,7 @@ record TimeoutRules(Order order, OrderBatch batch) {
     private boolean defersExpiry() {
         if (grace().isPayable()) {
             grace().startIfOverdue();
-            // The polling job resends the command until product-service replies.
-            order.setDueAt(
-                    Collections.min(List.of(batch.resendAt(), order.grace().payableUntil())));
+
             return true;
         }
         return order.deadline().isCustomerAtProvider() && lookUp();
@@ -78,7 +67,7 @@ record TimeoutRules(Order order, OrderBatch batch) {
     private boolean lookUp() {
         if (new BoxRules(order, batch).awaitsOtherPayment()) {
             order.setDueAt(batch.resendAt());
-            return grace().isStockHeld();
+            return grace().mayAwaitLookup();
         }
         new PaymentRules(order, batch).startWithoutCard();
         return true;

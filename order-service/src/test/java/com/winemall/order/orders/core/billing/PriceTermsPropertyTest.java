@@ -227,7 +227,8 @@ class PriceTermsPropertyTest {
                 null,
                 null,
                 knowsCode ? terms : new PriceTerms(wines, rules, cases),
-                eligibleAmong(lines, terms));
+                eligibleAmong(lines, terms),
+                null);
     }
 
     private static List<ProductId> someOf(List<PricedLine> lines, Random random) {

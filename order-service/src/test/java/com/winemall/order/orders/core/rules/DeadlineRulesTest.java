@@ -1,7 +1,6 @@
 package com.winemall.order.orders.core.rules;
 
 import static com.winemall.order.orders.core.StoredOrder.DUE;
-import static com.winemall.order.orders.core.StoredOrder.ID;
 import static com.winemall.order.orders.core.StoredOrder.NOON;
 import static com.winemall.order.orders.core.StoredOrder.anOrder;
 import static com.winemall.order.orders.core.StoredOrder.day;
@@ -11,9 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.PaymentMethod;
-import com.winemall.contracts.product.ProductCommand.ExtendHold;
-import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
-import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.fulfilment.ClosedDays;
 import com.winemall.order.orders.core.fulfilment.ClosedDays.Period;
@@ -103,30 +99,20 @@ class DeadlineRulesTest {
         var present = skip(anOrder().paymentRequested().closed(0, 5));
         var away = anOrder().paymentRequested();
         extend(away, day(2));
-        holdIsExtended(away);
-
         skip(away.closed(1, 5));
 
-        assertThat(present.batch.commands()).isEmpty();
-        assertThat(away.batch.commands())
-                .extracting(ExtendHold::despiteBackorders)
-                .containsExactly(true);
-        assertThat(holdIsExtended(away).order.deadline().paymentDueAt()).isEqualTo(day(6));
+        assertThat(present.order.deadline().paymentDueAt()).isEqualTo(DUE);
+        assertThat(away.order.deadline().paymentDueAt()).isEqualTo(day(6));
     }
 
     @Test
-    void a_stop_gives_even_a_short_time_to_pay_back_with_a_longer_hold() {
-        var unpaid = anOrder().paymentRequested();
-        unpaid.closedDays = stop(DUE.minusSeconds(40), DUE.plusSeconds(600));
+    void a_stop_gives_even_a_short_time_to_pay_back() {
+        var unpaid =
+                anOrder().paymentRequested().stopped(DUE.minusSeconds(200), DUE.plusSeconds(600));
 
         unpaid.at(DUE.plusSeconds(600)).then(LockedOrder::handleDue);
 
-        assertThat(unpaid.batch.commands())
-                .extracting(ExtendHold::until)
-                .containsExactly(DUE.plusSeconds(700));
-        assertThat(holdIsExtended(unpaid).order.deadline().paymentDueAt())
-                .isEqualTo(DUE.plusSeconds(640));
-        assertThat(unpaid.due().order.status()).isEqualTo(OrderStatus.TIMEOUT);
+        assertThat(unpaid.order.deadline().paymentDueAt()).isEqualTo(DUE.plusSeconds(800));
     }
 
     @Test
@@ -138,7 +124,7 @@ class DeadlineRulesTest {
             unpaid.closedDays =
                     new ClosedDays(
                             List.of(Period.ongoingStop(NOON, unpaid.order.progress().dueAt())));
-            holdIsExtended(unpaid.due());
+            unpaid.due();
             moves++;
         }
 
@@ -155,32 +141,7 @@ class DeadlineRulesTest {
                                 Period.holiday(NOON, day(5)),
                                 Period.stop(NOON.plusSeconds(10), NOON.plusSeconds(40))));
 
-        assertThat(holdIsExtended(skip(unpaid)).order.deadline().paymentDueAt())
-                .isEqualTo(DUE.plusSeconds(30));
-    }
-
-    @Test
-    void a_stop_that_delayed_the_payment_request_counts() {
-        var late = anOrder().at(day(1));
-        late.closedDays = stop(NOON, day(1));
-
-        holdIsExtended(late.paymentRequested().then(LockedOrder::handleDue));
-
-        assertThat(late.order.deadline().paymentDueAt()).isEqualTo(DUE.plus(Duration.ofDays(1)));
-    }
-
-    @Test
-    void after_a_stop_an_order_waits_for_its_hold_and_does_not_lapse_if_the_stock_is_gone() {
-        var unpaid = anOrder().paymentRequested();
-        unpaid.closedDays = stop(NOON, day(1));
-        var request = unpaid.at(day(1)).then(LockedOrder::handleDue).batch.commands().getFirst();
-
-        assertThat(unpaid.due().batch.commands()).containsExactly(request);
-        unpaid.then(it -> it.extension().applyReply(new HoldNotExtended(request.commandId(), ID)));
-
-        assertThat(unpaid.due().order)
-                .extracting(Order::status, each -> each.progress().reason())
-                .containsExactly(OrderStatus.CANCELLED, CancelReason.OVERDUE);
+        assertThat(skip(unpaid).order.deadline().paymentDueAt()).isEqualTo(DUE.plusSeconds(30));
     }
 
     @Test
@@ -193,7 +154,7 @@ class DeadlineRulesTest {
 
         it.closedDays = stop(day(16).minusSeconds(60), day(16).plusSeconds(60));
         assertThat(it.due().event(OrderReady.class).collectBy())
-                .isEqualTo(day(16).plusSeconds(120));
+                .isEqualTo(day(16).plusSeconds(180));
     }
 
     /// Monday 29 March 2027 is a public holiday.
@@ -243,13 +204,6 @@ class DeadlineRulesTest {
     }
 
     private static Outcome extend(StoredOrder order, Instant later) {
-        return order.change(locked -> locked.deadlines().extendTo(later));
-    }
-
-    private static StoredOrder holdIsExtended(StoredOrder order) {
-        var command = order.batch.commands().getFirst();
-        return order.then(locked ->
-                locked.extension()
-                        .applyReply(new HoldExtended(command.commandId(), ID, command.until())));
+        return order.change(locked -> locked.extension().extendTo(later));
     }
 }

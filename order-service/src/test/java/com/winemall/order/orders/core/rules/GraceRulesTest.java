@@ -8,8 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.contracts.order.PaymentMethod;
-import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
-import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.Payment;
@@ -30,18 +28,12 @@ class GraceRulesTest {
     private static final ActionRequired CHALLENGE = new ActionRequired(URI.create("/3ds"));
 
     @Test
-    void a_customer_in_3d_secure_gets_a_longer_hold_and_then_a_later_deadline() {
+    void a_customer_in_3d_secure_gets_a_later_deadline() {
         var it = anOrder().paying().at(DUE.minusSeconds(144)).afterResponse(CHALLENGE);
         assertThat(it.order.progress().dueAt()).isEqualTo(DUE);
 
-        var command = it.due().batch.commands().getFirst();
-        assertThat(command.despiteBackorders()).isTrue();
-        assertThat(it.order.deadline().paymentDueAt()).isEqualTo(DUE);
-        assertThat(it.due().batch.commands()).as("resent").containsExactly(command);
-
-        assertThat(held(it).batch.events())
-                .containsExactly(
-                        new PaymentExtended(ID, it.order.version(), END, END.plusSeconds(60)));
+        assertThat(it.due().batch.events())
+                .containsExactly(new PaymentExtended(ID, it.order.version(), END));
         assertThat(it.at(END.minusMillis(1)).paid().order.status())
                 .isEqualTo(OrderStatus.PREPARING);
     }
@@ -61,8 +53,7 @@ class GraceRulesTest {
                         PaymentMethod.TRANSFER, Duration.ofDays(2), "1", null, null, null, null);
         var it = inWindow().at(DUE).then(locked -> locked.offlinePayment().choose(transfer));
 
-        assertThat(it.due().order.status()).isEqualTo(OrderStatus.NOTPAYED);
-        assertThat(held(it).order.deadline().paymentDueAt())
+        assertThat(it.order.deadline().paymentDueAt())
                 .isAfterOrEqualTo(DUE.plus(transfer.within()));
     }
 
@@ -72,7 +63,7 @@ class GraceRulesTest {
         var pending = anOrder().paying().at(DUE).afterResponse(new Unknown("timeout"));
 
         assertThat(List.of(challenged, pending))
-                .map(it -> held(it).order.deadline().paymentDueAt())
+                .map(it -> it.order.deadline().paymentDueAt())
                 .containsOnly(END);
     }
 
@@ -81,7 +72,7 @@ class GraceRulesTest {
         var it = inWindow().at(DUE.plusSeconds(2)).paying().afterResponse(new Declined("no"));
 
         assertThat(it.order.status()).isEqualTo(OrderStatus.NOTPAYED);
-        assertThat(held(it).order.deadline().paymentDueAt()).isEqualTo(END);
+        assertThat(it.order.deadline().paymentDueAt()).isEqualTo(END);
     }
 
     @Test
@@ -100,13 +91,13 @@ class GraceRulesTest {
 
     @Test
     void the_grace_period_cannot_be_extended() {
-        var it = held(inWindow().due()).at(END.minusSeconds(1));
+        var it = inWindow().due().at(END.minusSeconds(1));
 
-        it.then(locked -> locked.extension().request()).assertUnchanged();
+        it.then(locked -> locked.extension().request(false)).assertUnchanged();
         it.then(locked -> locked.payment().providerPopupOpened()).paying().afterResponse(CHALLENGE);
         it.at(END).then(locked -> locked.payment().start(CARD)).assertUnchanged();
 
-        assertThat(it.due().batch.commands()).isEmpty();
+        it.due();
         assertThat(it.afterResponse(new NotProcessed("nothing")).order.status())
                 .isEqualTo(OrderStatus.TIMEOUT);
         assertThat(it.now).isEqualTo(END);
@@ -118,17 +109,17 @@ class GraceRulesTest {
         var rateLimited = anOrder().paying().at(DUE).afterResponse(NotProcessed.RATE_LIMITED);
 
         assertThat(List.of(queued, rateLimited))
-                .map(it -> held(it.due()).order.deadline().paymentDueAt())
+                .map(it -> it.due().order.deadline().paymentDueAt())
                 .containsOnly(END);
     }
 
     @Test
-    void the_grace_period_begins_again_while_the_payment_waits_for_others() {
-        var it = held(inWindow().due()).at(END.minusSeconds(1));
+    void the_deadline_moves_on_while_the_payment_waits_for_others() {
+        var it = inWindow().due().at(END.minusSeconds(1));
 
         it.then(locked -> locked.payment().queued());
 
-        assertThat(held(it).order.deadline().paymentDueAt()).isEqualTo(END.plusSeconds(179));
+        assertThat(it.order.deadline().paymentDueAt()).isEqualTo(END.plusSeconds(179));
         assertThat(it.at(END.plusSeconds(178)).paid().order.status())
                 .isEqualTo(OrderStatus.PREPARING);
     }
@@ -139,19 +130,8 @@ class GraceRulesTest {
     }
 
     @Test
-    void the_grace_period_ends_if_the_stock_is_no_longer_held() {
-        var it = inWindow().due();
-        var rejection = new HoldNotExtended(it.batch.commands().getFirst().commandId(), ID);
-
-        it.then(locked -> locked.extension().applyReply(rejection));
-
-        it.then(locked -> locked.payment().start(CARD)).assertUnchanged();
-        assertThat(it.order.progress().dueAt()).isEqualTo(DUE);
-    }
-
-    @Test
-    void the_final_lookup_is_retried_only_while_the_stock_is_held() {
-        var it = held(inWindow().due()).due();
+    void the_final_lookup_is_retried_only_for_a_minute() {
+        var it = inWindow().due().due();
         assertThat(it.batch.requestedPaymentSteps())
                 .singleElement()
                 .matches(Payment::isStatusCheckOnly);
@@ -173,11 +153,5 @@ class GraceRulesTest {
 
     private static StoredOrder inWindow() {
         return anOrder().paymentRequested().then(it -> it.payment().providerPopupOpened());
-    }
-
-    private static StoredOrder held(StoredOrder it) {
-        var command = it.batch.commands().getFirst();
-        var reply = new HoldExtended(command.commandId(), ID, command.until());
-        return it.then(locked -> locked.extension().applyReply(reply));
     }
 }

@@ -277,8 +277,7 @@ class LockedOrderTest {
     void an_unpaid_order_ends_at_its_deadline_and_not_before() {
         var it = anOrder().paymentRequested();
 
-        assertThatThrownBy(() -> it.at(DUE.minusMillis(1)).then(LockedOrder::handleDue))
-                .isInstanceOf(IllegalStateException.class);
+        assertThat(it.at(DUE.minusMillis(1)).then(LockedOrder::handleDue).batch.events()).isEmpty();
         assertThat(it.due().batch.events()).containsExactly(new PaymentTimedOut(ID, 3, DUE));
         assertThat(it.due().batch.events()).containsExactly(new PaymentTimedOut(ID, 3, DUE));
     }

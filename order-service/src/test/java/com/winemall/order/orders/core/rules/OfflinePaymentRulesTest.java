@@ -29,8 +29,6 @@ import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.contracts.order.TransferAccount;
 import com.winemall.contracts.pricing.DeliveryPrice;
 import com.winemall.contracts.pricing.PromoCode;
-import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
-import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
@@ -107,16 +105,8 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void the_customer_is_notified_once_the_stock_is_held_for_longer() {
+    void the_customer_is_notified_of_the_method_and_its_deadline() {
         choose(AT_PICKUP, null);
-        var command = stored.batch.commands().getFirst();
-        assertThat(command.despiteBackorders()).isTrue();
-        assertThat(stored.batch.events()).isEmpty();
-        assertThat(stored.order.deadline().paymentDueAt()).isEqualTo(StoredOrder.DUE);
-        choose(AT_PICKUP, null);
-        assertThat(stored.batch.commands()).containsExactly(command);
-
-        extendHold();
 
         var seoul = StoredOrder.SEOUL;
         assertThat(stored.batch.events().getLast())
@@ -144,11 +134,10 @@ class OfflinePaymentRulesTest {
 
         for (var method : List.of(AT_PICKUP, TRANSFER, AT_PICKUP, TRANSFER, AT_PICKUP)) {
             assertThat(choose(method, null)).isEmpty();
-            assertThat(stored.batch.commands()).isEmpty();
         }
 
         assertThat(choose(TRANSFER, null)).containsInstanceOf(PayOrder.Outcome.MethodIsFixed.class);
-        stored.then(it -> it.extension().request()).assertUnchanged();
+        stored.then(it -> it.extension().request(false)).assertUnchanged();
         assertThat(stored.due().event(PaymentTimedOut.class).dueAt()).isEqualTo(day(3));
         assertThat(stored.order.dispatch().code()).isNull();
     }
@@ -162,17 +151,6 @@ class OfflinePaymentRulesTest {
             stored.then(it -> it.fulfilment().choose(requested));
             assertThat(stored.batch.events()).hasExactlyElementsOfTypes(PaymentMethodChosen.class);
         }
-        stored.then(it -> it.fulfilment().choose(other));
-
-        assertThat(stored.order.fulfilment()).isEqualTo(other);
-        assertThat(stored.batch.events()).isEmpty();
-    }
-
-    @Test
-    void no_store_is_announced_before_the_stock_is_held_for_longer() {
-        var other = inAnotherStore();
-        choose(AT_PICKUP, null);
-
         stored.then(it -> it.fulfilment().choose(other));
 
         assertThat(stored.order.fulfilment()).isEqualTo(other);
@@ -198,7 +176,7 @@ class OfflinePaymentRulesTest {
 
         stored.closed(4, 8).due();
 
-        assertThat(extendHold().order.deadline().paymentDueAt()).isEqualTo(day(9));
+        assertThat(stored.order.deadline().paymentDueAt()).isEqualTo(day(9));
     }
 
     @Test
@@ -467,9 +445,8 @@ class OfflinePaymentRulesTest {
     void a_reopened_order_gets_more_time_at_once_and_asks_the_saga_to_cancel_when_it_lapses() {
         withdraw(paid());
 
-        assertThat(stored.<Object>change(it -> it.deadlines().extendTo(day(9))))
+        assertThat(stored.<Object>change(it -> it.extension().extendTo(day(9))))
                 .isInstanceOf(ExtensionRules.Outcome.Extended.class);
-        assertThat(stored.batch.commands()).isEmpty();
 
         assertThat(stored.due().event(OrderCancelRequested.class).reason())
                 .isEqualTo(CancelReason.PAYMENT_TIMEOUT);
@@ -485,7 +462,6 @@ class OfflinePaymentRulesTest {
                 Fulfilment.delivery(
                         new Fulfilment.Address("Kim", "010", "100-0001", "Tokyo", null, "JP"));
         choose(TRANSFER, TO_ADDRESS);
-        extendHold();
         var mistake = receive(TOTAL + 3_000);
         stored.fulfilment =
                 new FulfilmentSettings(
@@ -854,9 +830,8 @@ class OfflinePaymentRulesTest {
         chosen(TRANSFER).hasUndecidedTransfer = true;
 
         stored.due();
-        extendHold().event(OrderEvent.PaymentExtended.class);
+        stored.event(OrderEvent.PaymentExtended.class);
         stored.due();
-        extendHold();
         assertThat(stored.order.deadline().paymentDueAt())
                 .isEqualTo(TRANSFER_DUE.plus(Duration.ofDays(2)));
 
@@ -870,24 +845,10 @@ class OfflinePaymentRulesTest {
         stored.undecidedAmount = 1;
 
         stored.due();
-        extendHold();
         assertThat(stored.order.deadline().paymentDueAt())
                 .isEqualTo(TRANSFER_DUE.plus(Duration.ofDays(1)));
 
         assertThat(stored.due().order.status()).isEqualTo(OrderStatus.TIMEOUT);
-    }
-
-    @Test
-    void a_transfer_that_is_recorded_while_the_extension_is_in_flight_pays_the_order() {
-        chosen(TRANSFER).hasUndecidedTransfer = true;
-        var command = stored.due().batch.commands().getFirst();
-        stored.hasUndecidedTransfer = false;
-        receive(TOTAL);
-
-        assertThat(stored.due().batch.commands()).containsExactly(command);
-        extendHold().due().committed();
-
-        assertMoney(OrderStatus.PREPARING, 0, 0);
     }
 
     @Test
@@ -897,19 +858,9 @@ class OfflinePaymentRulesTest {
 
         stored.at(TRANSFER_DUE).afterResponse(new Declined("card_declined"));
 
-        assertThat(extendHold().order)
+        assertThat(stored.order)
                 .extracting(Order::status, each -> each.deadline().paymentDueAt())
                 .containsExactly(OrderStatus.NOTPAYED, TRANSFER_DUE.plus(Duration.ofDays(1)));
-    }
-
-    @Test
-    void a_matched_transfer_cannot_keep_an_order_whose_stock_is_no_longer_held() {
-        chosen(TRANSFER).hasUndecidedTransfer = true;
-        var command = stored.due().batch.commands().getFirst();
-
-        stored.then(it -> it.extension().applyReply(new HoldNotExtended(command.commandId(), ID)));
-
-        assertThat(stored.due().order.status()).isEqualTo(OrderStatus.TIMEOUT);
     }
 
     @Test
@@ -967,16 +918,16 @@ class OfflinePaymentRulesTest {
                                 day(0),
                                 OrderEvents.priced(stored.order.bill().remainingLines()),
                                 stored.order.bill().discount(),
+                                null,
                                 null));
         assertThat(stored.batch.events()).map(it -> it.version()).doesNotHaveDuplicates();
     }
 
     @Test
-    void a_later_deadline_is_published_once_the_stock_is_held_until_then() {
-        chosen(AT_PICKUP).then(it -> it.deadlines().extendTo(day(5)));
-        assertThat(stored.batch.events()).isEmpty();
+    void a_later_deadline_is_published() {
+        chosen(AT_PICKUP).then(it -> it.extension().extendTo(day(5)));
 
-        assertThat(extendHold().batch.events().getLast())
+        assertThat(stored.batch.events().getLast())
                 .isEqualTo(
                         new PaymentRequestRevised(
                                 ID,
@@ -990,6 +941,7 @@ class OfflinePaymentRulesTest {
                                 day(0),
                                 OrderEvents.priced(stored.order.bill().remainingLines()),
                                 stored.order.bill().discount(),
+                                null,
                                 null));
     }
 
@@ -1053,16 +1005,9 @@ class OfflinePaymentRulesTest {
         return Fulfilment.pickup(store.id());
     }
 
-    private StoredOrder extendHold() {
-        var command = stored.batch.commands().getLast();
-        return stored.then(it ->
-                it.extension()
-                        .applyReply(new HoldExtended(command.commandId(), ID, command.until())));
-    }
-
     private StoredOrder chosen(PaymentMethod method) {
         choose(method, null);
-        return extendHold();
+        return stored;
     }
 
     private NewEntry paid() {

@@ -12,7 +12,6 @@ import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderUpdated;
 import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
 import com.winemall.contracts.order.PaymentMethod;
-import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.payments.PaymentProvider;
 import com.winemall.order.orders.core.payments.PaymentProvider.Captured;
@@ -54,11 +53,7 @@ class OrderBatchTest {
 
     @Test
     void a_customer_with_days_to_pay_online_is_notified_of_the_new_amount() {
-        stored.paymentRequested().then(it -> it.deadlines().extendTo(day(2)));
-        var command = stored.batch.commands().getLast();
-        stored.then(it ->
-                it.extension()
-                        .applyReply(new HoldExtended(command.commandId(), ID, command.until())));
+        stored.paymentRequested().then(it -> it.extension().extendTo(day(2)));
 
         stored.cancel(BY_STAFF, BAROLO, 1);
 
@@ -76,6 +71,7 @@ class OrderBatchTest {
                                 NOON,
                                 OrderEvents.priced(stored.order.bill().remainingLines()),
                                 stored.order.bill().discount(),
+                                null,
                                 null));
     }
 }

@@ -39,7 +39,6 @@ import com.winemall.order.orders.core.payments.PaymentProvider.Captured;
 import com.winemall.order.orders.core.payments.PaymentProvider.Declined;
 import com.winemall.order.orders.core.payments.PaymentProvider.Intent;
 import com.winemall.order.orders.core.payments.PaymentProvider.IntentStatus;
-import com.winemall.order.orders.core.payments.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.payments.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.payments.PaymentProvider.RefundDue;
 import com.winemall.order.orders.core.payments.PaymentProvider.Rejected;
@@ -86,11 +85,11 @@ class PaymentRulesTest {
     }
 
     @Test
-    void a_payment_that_the_bank_is_processing_is_awaited_only_while_the_stock_is_held() {
+    void a_payment_that_the_bank_is_processing_is_awaited_for_a_minute_after_the_deadline() {
         var it = anOrder().paying().afterResponse(Unknown.PROCESSING);
         assertThat(it.order.status()).isEqualTo(OrderStatus.PAYING);
 
-        it.at(DUE.plus(ExtensionRules.HOLD_MARGIN)).afterResponse(Unknown.PROCESSING);
+        it.at(DUE.plusSeconds(60)).afterResponse(Unknown.PROCESSING);
 
         assertThat(it.order.status()).isEqualTo(OrderStatus.TIMEOUT);
         assertThat(it.afterResponse(Unknown.PROCESSING).payment.status())
@@ -274,10 +273,8 @@ class PaymentRulesTest {
     }
 
     @Test
-    void a_failed_payment_may_be_tried_again_until_the_deadline() {
-        for (var failure :
-                List.<ProviderResponse>of(
-                        new Declined("no"), new Rejected("no"), new NotProcessed("no"))) {
+    void a_declined_payment_may_be_tried_again_until_the_deadline() {
+        for (var failure : List.<ProviderResponse>of(new Declined("no"), new Rejected("no"))) {
             var it = anOrder().paying().at(DUE.minusMillis(1)).afterResponse(failure);
             assertThat(it.order)
                     .extracting(Order::status, each -> each.progress().dueAt())

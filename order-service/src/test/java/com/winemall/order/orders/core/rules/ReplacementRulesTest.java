@@ -120,6 +120,7 @@ class ReplacementRulesTest {
                                 null,
                                 null,
                                 null,
+                                null,
                                 null))
                 .afterResponse(new PaymentProvider.Authorized(null))
                 .committed()

@@ -325,6 +325,7 @@ class VatRulesTest {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

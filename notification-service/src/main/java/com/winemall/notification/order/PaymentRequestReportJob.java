@@ -5,10 +5,9 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.reply.WinnerNotified;
+import com.winemall.contracts.reply.CustomerNotified;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.notification.content.OrderEmail;
-import com.winemall.notification.email.Email;
+import com.winemall.notification.email.EmailId;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.PollingJob;
 import com.winemall.starter.messaging.Outgoing;
@@ -16,44 +15,38 @@ import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Notifies order-service when the email to the winner of a ballot has been sent, because the time
-/// to pay starts then. An email that will never be sent is reported, too, so that the bottles move
-/// on.
+/// Notifies order-service when the payment request of an unattended order has been sent, because
+/// the time to pay starts then. An email that will never be sent is reported, too, so that the
+/// bottles move on.
 @Component
-class WinnerEmailReportJob implements PollingJob {
+class PaymentRequestReportJob implements PollingJob {
 
     private final JdbcClient jdbc;
     private final Outbox outbox;
     private final Clock clock;
 
-    WinnerEmailReportJob(JdbcClient jdbc, Outbox outbox, Clock clock) {
+    PaymentRequestReportJob(JdbcClient jdbc, Outbox outbox, Clock clock) {
         this.jdbc = jdbc;
         this.outbox = outbox;
         this.clock = clock;
     }
 
-    /// Marks those of these new emails that go to winners.
-    void track(List<Email> written) {
-        var wins =
-                written.stream()
-                        .filter(it ->
-                                it.content() instanceof OrderEmail.PaymentRequest order
-                                        && order.won() != null)
-                        .toList();
-        if (!wins.isEmpty()) {
+    /// Marks the new emails that have to be reported.
+    void track(Set<EmailId> requests) {
+        if (!requests.isEmpty()) {
             jdbc.sql("update email set awaited = true where id = any(:ids::uuid[])")
-                    .param("ids", texts(wins, Email::id))
+                    .param("ids", texts(requests, EmailId::value))
                     .update();
         }
     }
 
     @Override
     public String jobName() {
-        return "winners-emails";
+        return "payment-request-reports";
     }
 
     @Override
@@ -102,7 +95,7 @@ class WinnerEmailReportJob implements PollingJob {
         Outgoing report() {
             var id = new CommandId(orderId + "/notified");
             return Outgoing.to(
-                    Topics.ORDER_REPLIES, id.value(), new WinnerNotified(id, orderId, at));
+                    Topics.ORDER_REPLIES, id.value(), new CustomerNotified(id, orderId, at));
         }
     }
 }

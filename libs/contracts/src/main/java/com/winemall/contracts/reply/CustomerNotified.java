@@ -4,8 +4,9 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
 import java.time.Instant;
 
-/// The email to the winner of a ballot was sent, or never will be. The payment window starts then.
-public record WinnerNotified(CommandId commandId, OrderId orderId, Instant at)
+/// The payment request of an unattended order was sent, or never will be. The payment window starts
+/// then.
+public record CustomerNotified(CommandId commandId, OrderId orderId, Instant at)
         implements OrderReply {
 
     @Override

@@ -1,0 +1,13 @@
+package com.winemall.product.stock;
+
+import com.winemall.contracts.OrderId;
+import java.util.Set;
+
+/// Asks order-service which orders will never be paid.
+public interface AbandonedOrderClient {
+
+    /// Call it outside a transaction.
+    ///
+    /// @throws org.springframework.web.client.RestClientException if order-service does not respond
+    Set<OrderId> abandonedAmong(Set<OrderId> orders);
+}
