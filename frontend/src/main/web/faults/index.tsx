@@ -14,6 +14,7 @@ import { CouponFailure } from "./CouponFailure";
 import { Experiment } from "./Experiment";
 import { usePolled } from "./panel";
 import { Processes } from "./Processes";
+import { ProviderOutage } from "./ProviderOutage";
 
 const texts = text.faultPanel;
 
@@ -36,6 +37,7 @@ render(
         <p>{texts.intro}</p>
       </header>
       <CouponFailure />
+      <ProviderOutage />
       <LiveSagas />
       <Processes />
       <Experiment />

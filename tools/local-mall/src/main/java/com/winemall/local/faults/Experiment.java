@@ -50,7 +50,7 @@ final class Experiment {
         DECLINED,
         SOLD_OUT,
 
-        /// The order timed out during a long outage, or staff cancelled it.
+        /// Staff cancelled the order, or it timed out while the page was closed.
         CANCELLED,
 
         /// The order was accepted and is decided later.

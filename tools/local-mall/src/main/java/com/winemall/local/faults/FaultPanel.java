@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
@@ -27,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Serves the fault injection page, which the `frontend` module builds, and its endpoints. Watching
-/// sagas and placing orders need no login. `GET /state` and `POST /KILL/kafka`, likewise for each
-/// other [Fault], need an administrator's.
+/// sagas and placing orders need no login. `GET /state`, `POST /outages` and `POST /KILL/kafka`,
+/// likewise for each other [Fault], need an administrator's.
 ///
 /// Runs in its own process, so that it can restart what it has killed. It accepts requests from its
 /// own page only.
@@ -66,6 +67,7 @@ final class FaultPanel {
     private final Ports ports;
     private final FaultInjector faults;
     private final Experiment experiment;
+    private final ProviderOutage outage;
     private final Set<String> hosts;
     private final String key = randomKey();
 
@@ -78,6 +80,7 @@ final class FaultPanel {
         this.page = home.build().resolve("frontend/target/faults");
         this.admin = new AdminTokenCache(mall, Clock.systemUTC());
         this.experiment = new Experiment(mall, admin, faults, settings, Clock.systemUTC());
+        this.outage = new ProviderOutage(mall, admin, faults, settings, Clock.systemUTC());
         this.hosts = Set.of("localhost:" + port, "127.0.0.1:" + port);
         experiment.start();
     }
@@ -123,6 +126,9 @@ final class FaultPanel {
             case "POST /experiment" -> PanelResponse.json(200, experiment.poll());
             case "POST /customers/start" -> PanelResponse.json(200, experiment.setOrdering(true));
             case "POST /customers/stop" -> PanelResponse.json(200, experiment.setOrdering(false));
+            case "GET /outage" ->
+                    PanelResponse.json(
+                            200, Collections.singletonMap("progress", outage.progress()));
             case "POST /coupon-failures" -> PanelResponse.json(202, experiment.failCouponStep());
             default -> controlProcesses(exchange, path);
         };
@@ -134,6 +140,9 @@ final class FaultPanel {
         }
         if (path.equals("/state")) {
             return PanelResponse.json(200, Map.of("processes", faults.targets()));
+        }
+        if (path.equals("/outages") && exchange.getRequestMethod().equals("POST")) {
+            return PanelResponse.json(202, outage.start());
         }
         var injection = INJECTION.matcher(path);
         if (!exchange.getRequestMethod().equals("POST") || !injection.matches()) {

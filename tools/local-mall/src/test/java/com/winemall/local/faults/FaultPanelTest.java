@@ -63,6 +63,7 @@ class FaultPanelTest {
         assertThat(stranger.body()).isEqualTo("" + gateway.getAddress().getPort());
         assertThat(customer.statusCode()).isEqualTo(401);
         assertThat(send(post("/START/redis")).statusCode()).isEqualTo(401);
+        assertThat(send(post("/outages")).statusCode()).isEqualTo(401);
         assertThat(administrator.statusCode()).isEqualTo(200);
         assertThat(JsonMapper.shared().readTree(administrator.body()).get("processes"))
                 .extracting(process -> process.get("name").asString())
