@@ -63,7 +63,7 @@ class UnpaidOrderLookupIT {
                 .asService()
                 .post("/lookups/abandoned-orders", ids)
                 .expect(200)
-                .at("")
+                .body()
                 .valueStream()
                 .map(it -> it.asString())
                 .toList();
