@@ -29,28 +29,19 @@ class TrialOnClusterIT {
     private static final String CUSTOMER =
             Project.K8S.resolve("src/test/resources/cluster/customer").toString();
 
-    /// With two replicas, both versions of these services share their tables and partitions during
-    /// the upgrade.
     private static final List<String> REPLICATED = List.of("order-service", "order-orchestrator");
 
     private static final String REPLICAS =
             REPLICATED.stream().map(" --set services.%s.replicas=2"::formatted).collect(joining());
 
-    /// With an image of their own, the simulators take payments during the upgrade.
-    private static final String VALUES =
-            """
-            cat >shop.yaml <<YAML
-            trial: true
-            trialImages: {simulators: "localhost/winemall/simulators:%s"}
-            YAML
-            """;
+    private static final String VALUES = "echo 'trial: true' >shop.yaml\n";
 
     @TempDir private Path directory;
 
     private Terminal terminal;
 
     @Test
-    void the_previous_release_is_upgraded_and_rolled_back_while_it_sells() throws IOException {
+    void the_previous_release_is_upgraded_with_a_stop() throws IOException {
         assumeTrue(
                 Files.exists(PREVIOUS.resolve("built")),
                 "Run testing/release/build-previous first");
@@ -58,35 +49,33 @@ class TrialOnClusterIT {
         var present = version(Project.ROOT);
         var install = block("--set trial=true").replace("trial=true", "trial=true" + REPLICAS);
         var upgrade =
-                line("staged-rollout helm upgrade")
+                block("kubectl delete deployment")
                         .replaceAll("tag=\\S+", "tag=" + present + REPLICAS);
         terminal = new Terminal(directory);
         try (var _ = terminal) {
             terminal.createNamespace("winemall", block("kubectl create namespace"));
             terminal.checkOut(PREVIOUS);
             terminal.run(install + block("wines.json"));
-            assertThat(servicesOf(previous))
-                    .containsExactlyInAnyOrderElementsOf(podsInUpgradeOrder());
+            assertThat(servicesOf(previous)).containsExactlyInAnyOrderElementsOf(pods());
             var wines = terminal.run("jq length tools/local-mall/src/main/resources/wines.json");
             startCustomer(previous);
+            var earlierOrders = stopCustomer();
+            terminal.run("kubectl delete pod/customer configmap/customer");
 
             terminal.checkOut(Project.ROOT);
-            terminal.run(VALUES.formatted(previous) + upgrade);
-            assertThat(servicesOf(present)).isEqualTo(podsInUpgradeOrder());
+            terminal.run(VALUES + upgrade);
+            assertThat(servicesOf(present)).containsExactlyInAnyOrderElementsOf(pods());
+            startCustomer(present);
             assertShopSells(wines);
 
             var jobs = "kubectl get job --output 'jsonpath={.items[*].metadata.uid}'" + MIGRATIONS;
             var firstJobs = terminal.run(jobs).split(" ");
-            terminal.run(block("kubectl delete job") + upgrade);
+            terminal.run(block("kubectl delete job") + upgrade.lines().toList().getLast());
             assertThat(terminal.run(jobs).split(" "))
                     .hasSameSizeAs(firstJobs)
                     .doesNotContain(firstJobs);
 
-            terminal.run(line("staged-rollout helm rollback"));
-            assertThat(servicesOf(previous)).isEqualTo(podsInUpgradeOrder().reversed());
-            assertShopSells(wines);
-
-            var orders = stopCustomer();
+            var orders = earlierOrders + stopCustomer();
             eventually().untilAsserted(() -> assertThat(paidOrders()).isEqualTo(orders));
             assertAuditHolds();
 
@@ -128,12 +117,12 @@ class TrialOnClusterIT {
         return terminal.run("jq -c '%s' response.json".formatted(filter));
     }
 
-    /// Returns the service of each pod that has this version, in the order of their start.
+    /// Returns the service of each pod that has this version.
     private List<String> servicesOf(String version) throws IOException {
         return terminal.run(
                         """
                         kubectl get pods --selector app.kubernetes.io/component=service --no-headers \
-                          --sort-by .metadata.creationTimestamp --output 'custom-columns=:spec.containers[0].image'
+                          --output 'custom-columns=:spec.containers[0].image'
                         """)
                 .lines()
                 .filter(image -> image.endsWith(":" + version))
@@ -180,7 +169,7 @@ class TrialOnClusterIT {
         return await().pollInSameThread().pollInterval(ofSeconds(2)).atMost(ofMinutes(3));
     }
 
-    private static List<String> podsInUpgradeOrder() {
+    private static List<String> pods() {
         var lines = Shop.read(Project.ROOT.resolve("deploy/order-of-updates.txt")).lines();
         return lines.filter(it -> it.matches("[a-z-]+"))
                 .flatMap(it -> REPLICATED.contains(it) ? Stream.of(it, it) : Stream.of(it))

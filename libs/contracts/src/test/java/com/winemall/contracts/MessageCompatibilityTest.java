@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +28,15 @@ class MessageCompatibilityTest {
     private static final Path PREVIOUS_GOLDEN =
             Path.of("../../target/previous-release/libs/contracts").resolve(GOLDEN);
     private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    /// The upgrade from the previous release needs a stop, because these messages and fields are
+    /// gone.
+    private static final Pattern REMOVED_TYPES =
+            Pattern.compile("(ExtendHold|HoldExtended|HoldNotExtended|WinnerNotified)\\..*");
+
+    private static final Set<String> REMOVED_FIELDS =
+            Set.of("/heldUntil", "/holdFor", "/holdForAfterBackorder");
+
     private static final String ADVICE =
             "%s breaks a rolling upgrade. Keep its name, fields and types, and make new fields"
                     + " optional.";
@@ -36,6 +47,7 @@ class MessageCompatibilityTest {
         try (var files = Files.walk(PREVIOUS_GOLDEN)) {
             return files.map(PREVIOUS_GOLDEN::relativize)
                     .filter(file -> file.getNameCount() == 2)
+                    .filter(file -> !REMOVED_TYPES.matcher("" + file.getFileName()).matches())
                     .sorted()
                     .toList();
         }
@@ -67,7 +79,7 @@ class MessageCompatibilityTest {
         assertThat(present).as(ADVICE, sample).exists();
         assertThat(missing(tree(PREVIOUS_GOLDEN.resolve(sample)), tree(present)))
                 .as(ADVICE, sample)
-                .isEmpty();
+                .isSubsetOf(REMOVED_FIELDS);
     }
 
     @Test

@@ -17,8 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A mall behind a load balancer, each of whose services runs either the previous release or the
-/// present build. The first instance of a service has the former, and the second one the latter.
+/// A mall behind a load balancer, which runs the previous release and then the present build.
 final class TwoVersions implements AutoCloseable {
 
     private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
@@ -44,8 +43,7 @@ final class TwoVersions implements AutoCloseable {
         MallHome.deleteRecursively(home.logs());
         previous.registerAll();
         starter.start(present.infrastructure());
-        starter.start(previous.services());
-        register("gateway", previous("gateway"));
+        start(previous);
     }
 
     /// The description of the API that the previous release has published.
@@ -53,10 +51,12 @@ final class TwoVersions implements AutoCloseable {
         return PREVIOUS_BUILD.resolve("docs/reference/openapi.yaml");
     }
 
+    /// Returns a further instance of the previous release, which does not run.
     Component previous(String service) {
-        return previous.instances(service, 1).getLast();
+        return previous.instances(service, 2).getLast();
     }
 
+    /// Returns a further instance of the present build, which does not run.
     Component present(String service) {
         return present.instances(service, 2).getLast();
     }
@@ -65,19 +65,17 @@ final class TwoVersions implements AutoCloseable {
         starter.start(List.of(instance));
     }
 
-    /// Sends the requests for a service to another instance, and stops the one that had them.
-    void switchOver(String service, Component from, Component to) {
-        register(service, to);
-        from.stop();
+    /// Stops all services, and then starts the present build.
+    void upgrade() {
+        ComponentStopper.stopServices(previous);
+        start(present);
     }
 
-    /// The load balancer finds the gateways that are ready by itself.
-    private void register(String service, Component instance) {
-        if (instance.isGateway()) {
-            eventually().until(() -> ReverseProxy.balancesTo(instance.ports().getFirst()));
-        } else {
-            present.register(service, List.of(instance));
-        }
+    /// The load balancer finds the gateway by itself.
+    private void start(Components version) {
+        starter.start(version.services());
+        int port = version.gateways().getFirst().ports().getFirst();
+        eventually().until(() -> ReverseProxy.balancesTo(port));
     }
 
     /// The errors that the instances of both versions have logged.

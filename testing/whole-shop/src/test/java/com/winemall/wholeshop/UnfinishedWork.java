@@ -197,7 +197,8 @@ final class UnfinishedWork {
         client.post(won + "/cancellation", winner.accessToken(), Map.of()).expect(202);
         var unpaid = shop.awaitAdmission(release, next);
         return () -> {
-            shop.awaitStatus(unpaid, "TIMEOUT");
+            // The reason depends on how long the shop was stopped.
+            shop.await(unpaid, it -> it.get("status").asString().matches("TIMEOUT|CANCELLED"));
             shop.await("/api/sales/" + release, it -> it.get("remaining").asInt() == 1);
         };
     }

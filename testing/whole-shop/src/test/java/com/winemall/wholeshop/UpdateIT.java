@@ -10,34 +10,32 @@ import com.winemall.browser.Chromium;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.command.CommandFailedException;
+import com.winemall.local.components.Component;
 import com.winemall.local.ports.Ports;
 import com.winemall.wholeshop.GeneratedClient.UnknownFields;
-import com.winemall.wholeshop.UnfinishedWork.Continuation;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The previous release is upgraded to the present build and rolled back, one service after the
-/// other, while customers order.
+/// The previous release is stopped while customers order, and the present build finishes its work.
+/// The two versions refuse to run beside each other.
 @Tag("nightly")
 @Tag("update")
 @ExtendWith(Chromium.class)
 class UpdateIT {
 
-    private static final Path ORDER_OF_UPDATES = Path.of("../../deploy/order-of-updates.txt");
-
     private static final int ORDERS_PER_SECOND = 3;
     private static final int STEADY_CUSTOMERS = 50;
-    private static final String VERSION_GUARD_MESSAGE = "The database has data of a newer version";
+    private static final String STILL_RUNNING = "An earlier version is still running";
+    private static final String NEWER_DATA = "The database has data of a newer version";
 
     @TempDir private Path directory;
     @AutoClose private final TwoVersions mall = new TwoVersions();
@@ -48,8 +46,7 @@ class UpdateIT {
     private ShopCalls shop;
 
     @Test
-    void what_the_previous_release_has_started_ends_correctly_and_the_shop_can_roll_back(Page page)
-            throws Exception {
+    void what_the_previous_release_has_started_ends_correctly(Page page) throws Exception {
         loadBalancer = ReverseProxy.loadBalancer(directory);
         mall.startPrevious();
         shop = new ShopCalls(client);
@@ -67,12 +64,18 @@ class UpdateIT {
                                 work.openPageWithPasskey(page)));
         beginOrders();
 
-        for (var service : orderOfUpdates()) {
-            mall.start(mall.present(service));
-            continuations.addAll(beginAtTheLastMoment(work, service));
-            mall.switchOver(service, mall.previous(service), mall.present(service));
-            assertShopWorks(service + " was updated");
-        }
+        assertRefused(mall.present("coupon-service"), STILL_RUNNING);
+        assertShopWorks("the new version was refused");
+        var isUpgraded = new AtomicBoolean();
+        continuations.add(work.webhookThatFailsWhile(() -> !isUpgraded.get()));
+        continuations.add(work.ballotWithEntries());
+        continuations.add(work.runningDeadline());
+        continuations.add(work.runningImport());
+        orders.end();
+
+        mall.upgrade();
+        isUpgraded.set(true);
+        shop.logIn();
 
         for (var continuation : continuations) {
             continuation.finish();
@@ -83,16 +86,7 @@ class UpdateIT {
                         ReverseProxy.PLAIN_ADDRESS)
                 .assertOrdersAndLists(shop.offers(), shop.newCustomer(), UnknownFields.IGNORE);
         assertShopWorks("all that was begun has ended");
-        assertThat(mall.loggedErrors()).isEmpty();
 
-        assertPreviousRejectsNewData();
-        for (var service : orderOfUpdates().reversed()) {
-            mall.start(mall.previous(service));
-            mall.switchOver(service, mall.present(service), mall.previous(service));
-            assertShopWorks(service + " was rolled back");
-        }
-
-        orders.end();
         OUT.println(orders.summary());
         assertThat(orders.failed()).isEmpty();
         eventually()
@@ -100,31 +94,15 @@ class UpdateIT {
                         assertThat(Set.copyOf(orders.statuses().values()))
                                 .containsOnly("NOTPAYED", "PREPARING"));
         assertThat(orders.statuses().keySet()).isEqualTo(orders.placed().keySet());
-        assertThat(mall.loggedErrors()).allMatch(line -> line.contains(VERSION_GUARD_MESSAGE));
-    }
-
-    private static List<String> orderOfUpdates() throws IOException {
-        return Files.readAllLines(ORDER_OF_UPDATES).stream()
-                .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                .toList();
+        assertRefused(mall.previous("coupon-service"), NEWER_DATA);
+        assertThat(mall.loggedErrors())
+                .allMatch(line -> line.contains(STILL_RUNNING) || line.contains(NEWER_DATA));
     }
 
     private void beginOrders() {
         var wine = shop.offers().wine("Steady", 1_000_000);
         var customers = new CustomerFactory(Ports.STANDARD, shop.admin()).create(STEADY_CUSTOMERS);
         orders = SteadyOrders.begin(client, customers, wine, ORDERS_PER_SECOND);
-    }
-
-    /// This work goes on by itself, and would be over before its service is replaced.
-    private List<Continuation> beginAtTheLastMoment(UnfinishedWork work, String service)
-            throws IOException {
-        return switch (service) {
-            case "notification-service" ->
-                    List.of(work.webhookThatFailsWhile(mall.previous(service)::isRunning));
-            case "product-service" -> List.of(work.runningImport());
-            case "order-service" -> List.of(work.ballotWithEntries(), work.runningDeadline());
-            default -> List.of();
-        };
     }
 
     /// A customer and a clerk use all services, whichever versions these have now.
@@ -152,23 +130,10 @@ class UpdateIT {
         assertThat(orders.failed()).as(stage).isEmpty();
     }
 
-    /// Plants a version guard, because not every release has one. Its query always finds a row.
-    private void assertPreviousRejectsNewData() {
-        MallDatabases.run(
-                "coupons",
-                """
-                insert into version_guard (migration, description, query)
-                values ('V1000__planted.sql', 'planted data', 'select')
-                """);
-
-        assertThatThrownBy(() -> mall.start(mall.previous("coupon-service")))
-                .isInstanceOf(CommandFailedException.class);
-
+    private void assertRefused(Component instance, String reason) {
+        assertThatThrownBy(() -> mall.start(instance)).isInstanceOf(CommandFailedException.class);
         eventually()
                 .untilAsserted(() ->
-                        assertThat(mall.loggedErrors())
-                                .anyMatch(line -> line.contains("planted data")));
-        MallDatabases.run(
-                "coupons", "delete from version_guard where migration = 'V1000__planted.sql'");
+                        assertThat(mall.loggedErrors()).anyMatch(line -> line.contains(reason)));
     }
 }
