@@ -256,7 +256,7 @@ groups:
           summary: "{{ $value }} sagas are still paused by an operator"
           runbook_url: https://docs.example.com/runbook#stuck-sagas
       - alert: SagaUndecidedForLong
-        # Without replies a saga ends as OVERDUE after at most three and a half minutes.
+        # A saga retries its step for ever, and its customer waits meanwhile.
         expr: max by (namespace) (winemall_sagas_oldest_age_seconds{namespace=~".*", state=~"ORDER_PENDING|CHECK_STOCK|APPLY_COUPON"}) > 300
         labels:
           severity: page
@@ -274,7 +274,7 @@ groups:
           summary: "Saga metrics are missing"
           runbook_url: https://docs.example.com/runbook#service-down
       - alert: OrdersOverdueOrStockLost
-        # The shop causes these cancellations: a step took too long, or the stock was no longer held.
+        # The shop causes these cancellations: an outage has put the customer off, or the stock was no longer held.
         expr: sum by (namespace, reason) (increase(winemall_saga_ended_total{namespace=~".*", reason=~"OVERDUE|STOCK_LOST"}[10m])) > 0
         labels:
           severity: warning
@@ -402,14 +402,14 @@ groups:
   - name: stock
     rules:
       - alert: HoldsOverdue
-        # Expired holds do not count, but backorders are filled only when the holds are removed.
+        # The gauge keeps the result of a check for five minutes.
         expr: max by (namespace) (winemall_stock_holds_overdue{namespace=~".*"}) > 0
         for: 2m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} expired stock holds have not been removed"
-          runbook_url: https://docs.example.com/runbook#expired-stock-holds
+          summary: "{{ $value }} stock holds had outlived their orders"
+          runbook_url: https://docs.example.com/runbook#lost-stock-holds
       - alert: SupplierUnavailable
         # Requests are retried for longer than this.
         expr: max by (namespace) (max_over_time(resilience4j_circuitbreaker_state{namespace=~".*", name="supplier",state="open"}[1m])) == 1

@@ -629,7 +629,7 @@ tests:
           - exp_labels: {severity: ticket}
             exp_annotations: {summary: "2 payments are disputed"}
 
-  - name: "HoldsOverdue: expired holds stay"
+  - name: "HoldsOverdue: a check has released holds"
     interval: 1m
     input_series:
       - {series: 'winemall_stock_holds_overdue', values: 0 4x4}
@@ -639,7 +639,7 @@ tests:
         eval_time: 3m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: "4 expired stock holds have not been removed"}
+            exp_annotations: {summary: "4 stock holds had outlived their orders"}
 
   - name: "SupplierUnavailable: the breaker stays open for ten minutes"
     interval: 30s
