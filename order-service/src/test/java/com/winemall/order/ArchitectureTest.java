@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -24,6 +25,7 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.pool.Wave;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.order.ProgressBuilder;
 import com.winemall.order.orders.core.rules.LockedOrder;
@@ -34,11 +36,15 @@ import com.winemall.order.sales.SaleRepository;
 import com.winemall.settings.payment.OfferedMethod;
 import com.winemall.test.architecture.ArchitectureRules;
 import com.winemall.tokens.Grade;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.modulith.core.ApplicationModules;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.service.annotation.GetExchange;
 
 @AnalyzeClasses(packages = "com.winemall.order", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -224,6 +230,41 @@ class ArchitectureTest {
                     .callMethodWhere(
                             target(owner(type(OrderRepository.class)))
                                     .and(target(nameMatching("insert|update|lock.*"))));
+
+    /// Only the change service writes orders, so no GET may reach it, however indirectly.
+    @ArchTest
+    static void no_get_request_changes_an_order(JavaClasses all) {
+        var reads =
+                all.stream()
+                        .flatMap(it -> it.getMethods().stream())
+                        .filter(it ->
+                                it.isAnnotatedWith(GetMapping.class)
+                                        || it.isAnnotatedWith(GetExchange.class))
+                        .toList();
+
+        assertThat(reads)
+                .isNotEmpty()
+                .filteredOn(it -> reachesTheChangeService(it, new HashSet<>()))
+                .isEmpty();
+    }
+
+    private static boolean reachesTheChangeService(JavaCodeUnit code, Set<JavaCodeUnit> seen) {
+        if (!code.getOwner().getName().startsWith("com.winemall.") || !seen.add(code)) {
+            return false;
+        }
+        var used =
+                Stream.concat(
+                                code.getCallsFromSelf().stream(),
+                                code.getCodeUnitReferencesFromSelf().stream())
+                        .flatMap(it -> it.getTarget().resolveMember().stream());
+        var overrides =
+                code.getOwner().getAllSubclasses().stream()
+                        .flatMap(it -> it.getMethods().stream())
+                        .filter(it -> it.getName().equals(code.getName()));
+        return code.getOwner().isEquivalentTo(OrderChangeService.class)
+                || Stream.<JavaCodeUnit>concat(used, overrides)
+                        .anyMatch(it -> reachesTheChangeService(it, seen));
+    }
 
     @ArchTest
     static final ArchRule ONLY_THE_CHANGE_SERVICE_WRITES_SALES =

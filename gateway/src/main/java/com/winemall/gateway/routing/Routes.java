@@ -75,6 +75,7 @@ class Routes {
         add(ORDER_SERVICE, ORDINARY, "/api/invoices/**", "/api/billing-addresses/latest");
         add(ORDER_SERVICE, WAITING, PreferWait::isIn, "/api/orders");
         add(ORDER_SERVICE, EXPORT, Routes::isForFile, "/api/orders");
+        add(ORDER_SERVICE, EXPORT, "/api/orders/packing-list");
         add(ORDER_SERVICE, ORDINARY, "/api/orders/**", "/api/guest-orders/**", "/api/stores/**");
         add(
                 ORDER_SERVICE,

@@ -96,6 +96,30 @@ class ShippingController {
 
     /// @param id the order ID
     @Operation(
+            summary = "Claim an order for a warehouse",
+            description =
+                    """
+                    Sets `sentToCellarAt` on a paid delivery and the orders that ship with it, so that
+                    the customer can no longer cancel them, change their address or add to them. Pick
+                    the bottles only after this succeeds. Idempotent.
+                    """)
+    @RolesAllowed("CELLAR")
+    @NoStaffDecision
+    @ProblemCodes({
+        "403 OWN_ORDER",
+        "404 ORDER_NOT_FOUND",
+        "409 FULFILMENT_MISSING",
+        "409 FULFILMENT_NOT_POSSIBLE",
+        "409 ORDER_ON_HOLD",
+        "409 WRONG_STATUS"
+    })
+    @PostMapping("/api/orders/{id}/cellar-claim")
+    OrderView claim(Caller caller, @PathVariable UUID id) {
+        return withSkus(caller, id, it -> it.box().sendToCellar());
+    }
+
+    /// @param id the order ID
+    @Operation(
             summary = "Mark an order as packed",
             description =
                     """
@@ -115,7 +139,11 @@ class ShippingController {
     })
     @PostMapping("/api/orders/{id}/packing")
     OrderView pack(Caller caller, @PathVariable UUID id) {
-        var order = orderOrThrow(id, orderChanges.change(new OrderId(id), it -> it.box().pack()));
+        return withSkus(caller, id, it -> it.box().pack());
+    }
+
+    private OrderView withSkus(Caller caller, UUID id, Function<LockedOrder, Outcome> rule) {
+        var order = orderOrThrow(id, orderChanges.change(new OrderId(id), rule));
         return views.forStaff(caller, List.of(order)).getFirst();
     }
 
@@ -140,6 +168,10 @@ class ShippingController {
                     in its box. Until that day, a paid order has the hold `POSTPONED`, and cannot be
                     packed or shipped. An order that is added to the box gets the same day. Switching
                     to pick-up removes it.
+
+                    This takes the orders back from the cellar: it clears `sentToCellarAt`, and their
+                    customer can change them again. An order with `packedAt` stays in the cellar until
+                    it is unpacked, because its parcel is already made up.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @NoStaffDecision

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import tools.jackson.databind.JsonNode;
@@ -48,11 +49,8 @@ class CellarIT {
 
     enum Route {
         PACKING_LIST,
-        CSV,
         SLIP,
-        API_ORDER,
-        API_LIST,
-        API_FEED
+        CLAIM
     }
 
     @ParameterizedTest
@@ -65,11 +63,7 @@ class CellarIT {
         assertThat(shop.get(order).has("sentToCellarAt")).isTrue();
         assertThat(shop.get(order).has("packedAt")).isFalse();
         shop.customer.post(order, "cancellation", "{}").expect(409);
-        shop.customer
-                .put(
-                        "/api/orders/" + order + "/address",
-                        "{\"address\":%s}".formatted(ADDRESS.formatted("2 Sejong-daero")))
-                .assertProblem(409, "ORDER_PACKED");
+        moveTo(order, "2 Sejong-daero").assertProblem(409, "ORDER_PACKED");
         shop.customer
                 .post(
                         order,
@@ -79,15 +73,83 @@ class CellarIT {
         cellar.post(order, "shipment", Shop.PARCEL).assertProblem(409, "ORDER_ON_HOLD");
     }
 
-    @Test
-    void the_console_and_the_accounts_leave_an_order_to_its_customer() {
+    @ParameterizedTest
+    @ValueSource(strings = {"ADMIN", "CELLAR", "SUPPORT", "ACCOUNTING"})
+    void no_list_export_or_feed_takes_an_order_from_its_customer(String role) {
         var order = paidDelivery();
+        var before = awaitInFeed(order, it -> it.get("status").asString().equals("PREPARING"));
 
-        cellar.get(order).expect(200);
-        cellar.get(search(order)).expect(200);
-        shop.newStaff("ACCOUNTING").with("Accept", "text/csv").get(search(order)).expect(200);
-        warehouse.withToken(TestTokens.apiKey(warehouse.id(), "ACCOUNTING")).get(order).expect(200);
+        for (var reader : List.of(shop.newStaff(role), warehouse)) {
+            reader.get(order).expect(200);
+            for (var type : List.of("application/json", "text/csv", XlsxWriter.TYPE)) {
+                reader.with("Accept", type).get(search(order)).expect(200);
+                reader.with("Accept", type).get(search(order) + "&status=PREPARING").expect(200);
+            }
+        }
 
+        assertThat(before.has("sentToCellarAt")).isFalse();
+        assertThat(shop.get(order).has("sentToCellarAt")).isFalse();
+        moveTo(order, "2 Sejong-daero").expect(200);
+        shop.customer.post(order, "cancellation", "{}").expect(202);
+    }
+
+    @Test
+    void a_warehouse_that_never_claims_learns_of_each_change_before_it_ships() {
+        var moved = paidDelivery();
+        var cancelled = paidDelivery();
+        warehouse.get(moved).expect(200);
+        warehouse.get(cancelled).expect(200);
+
+        moveTo(moved, "2 Sejong-daero").expect(200);
+        shop.customer.post(cancelled, "cancellation", "{}").expect(202);
+
+        warehouse.post(cancelled, "cellar-claim").assertProblem(409, "WRONG_STATUS");
+        warehouse.post(cancelled, "packing").assertProblem(409, "WRONG_STATUS");
+        warehouse.post(moved, "shipment", Shop.PARCEL).assertProblem(409, "ADDRESS_CHANGED");
+        assertThat(warehouse.post(moved, "packing").text("/fulfilment/address/line1"))
+                .isEqualTo("2 Sejong-daero");
+        shop.customer.post(moved, "cancellation", "{}").expect(409);
+        warehouse.post(moved, "shipment", Shop.PARCEL).expect(200);
+    }
+
+    @Test
+    void a_packing_list_takes_only_the_orders_in_it_and_accounting_cannot_create_one() {
+        var listed = paidDelivery();
+        var other = paidDelivery();
+
+        packingList(shop.newStaff("ACCOUNTING"), listed).expect(403);
+        assertThat(shop.get(listed).has("sentToCellarAt")).isFalse();
+        packingList(cellar, listed).expect(200);
+
+        assertThat(shop.get(listed).has("sentToCellarAt")).isTrue();
+        assertThat(shop.get(other).has("sentToCellarAt")).isFalse();
+    }
+
+    @Test
+    void postponing_takes_an_order_back_from_the_cellar_and_keeps_it_out() {
+        var order = paidDelivery();
+        send(order, Route.CLAIM);
+
+        postpone(order, 2);
+
+        warehouse.post(order, "cellar-claim").assertProblem(409, "ORDER_ON_HOLD");
+        send(order, Route.PACKING_LIST);
+        send(order, Route.SLIP);
+        assertThat(shop.get(order).has("sentToCellarAt")).isFalse();
+        moveTo(order, "2 Sejong-daero").expect(200);
+        cellar.delete("/api/orders/" + order + "/postponement").expect(200);
+        warehouse.post(order, "shipment", Shop.PARCEL).assertProblem(409, "ADDRESS_CHANGED");
+    }
+
+    @Test
+    void a_packed_order_that_is_postponed_stays_in_the_cellar_until_it_is_unpacked() {
+        var order = paidDelivery();
+        cellar.post(order, "packing").expect(200);
+
+        postpone(order, 2);
+
+        shop.customer.post(order, "cancellation", "{}").expect(409);
+        cellar.delete("/api/orders/" + order + "/packing").expect(200);
         shop.customer.post(order, "cancellation", "{}").expect(202);
     }
 
@@ -109,7 +171,8 @@ class CellarIT {
                 List.of(
                         warehouse.get(order).at("lines"),
                         warehouse.get(search(order)).at("content").get(0).get("lines"),
-                        awaitInFeed(order, it -> it.has("sentToCellarAt")).get("lines"),
+                        awaitInFeed(order, it -> it.has("lines")).get("lines"),
+                        warehouse.post(order, "cellar-claim").at("lines"),
                         warehouse.post(order, "packing-slip").at("lines"),
                         warehouse.post(order, "packing").at("lines"));
 
@@ -122,8 +185,7 @@ class CellarIT {
     }
 
     @Test
-    void a_key_that_cannot_get_the_skus_must_retry_and_takes_no_order(
-            @Autowired InMemorySkuClient skus) {
+    void a_key_that_cannot_get_the_skus_must_retry(@Autowired InMemorySkuClient skus) {
         var order = paidDelivery();
 
         skus.whileDown(() -> {
@@ -131,8 +193,6 @@ class CellarIT {
             cellar.get(order).expect(200);
             cellar.get(search(order)).expect(200);
         });
-
-        shop.customer.post(order, "cancellation", "{}").expect(202);
     }
 
     @Test
@@ -173,17 +233,21 @@ class CellarIT {
 
     private void send(OrderId order, Route route) {
         switch (route) {
-            case PACKING_LIST ->
-                    shop.newStaff("SUPPORT")
-                            .with("Accept", XlsxWriter.TYPE)
-                            .get(search(order) + "&status=PREPARING")
-                            .expect(200);
-            case CSV -> cellar.with("Accept", "text/csv").get(search(order)).expect(200);
+            case PACKING_LIST -> packingList(shop.newStaff("SUPPORT"), order).expect(200);
             case SLIP -> cellar.post(order, "packing-slip").expect(200);
-            case API_ORDER -> warehouse.get(order).expect(200);
-            case API_LIST -> warehouse.get(search(order)).expect(200);
-            case API_FEED -> awaitInFeed(order, it -> it.has("sentToCellarAt"));
+            case CLAIM -> warehouse.post(order, "cellar-claim").expect(200);
         }
+    }
+
+    private static TestResponse packingList(Client staff, OrderId order) {
+        return staff.with("Accept", XlsxWriter.TYPE)
+                .post("/api/orders/packing-list?q=" + order, "");
+    }
+
+    private TestResponse moveTo(OrderId order, String street) {
+        return shop.customer.put(
+                "/api/orders/" + order + "/address",
+                "{\"address\":%s}".formatted(ADDRESS.formatted(street)));
     }
 
     private JsonNode awaitInFeed(OrderId order, Predicate<JsonNode> condition) {

@@ -57,6 +57,19 @@ class PackingPagesIT extends ConsoleTest {
     }
 
     @Test
+    void the_packing_list_hands_its_orders_to_the_cellar() {
+        var order = paid(DELIVERY);
+        openAs("CELLAR", "/console/packing?q=" + order.id());
+        assertThat(button("Packing list (Excel)")).isVisible();
+        assertThat(order.read().has("sentToCellarAt")).isFalse();
+
+        var file = page.waitForDownload(button("Packing list (Excel)")::click);
+
+        assertThat(file.suggestedFilename()).isEqualTo("packing-list.xlsx");
+        assertThat(order.read().has("sentToCellarAt")).isTrue();
+    }
+
+    @Test
     void each_slip_is_a_sheet_and_its_barcode_opens_its_order() throws Exception {
         Map<String, Object> withNote = new HashMap<>(DELIVERY);
         withNote.put("note", "Ring twice");

@@ -64,7 +64,7 @@ final class CustomerActions {
                             3,
                             order ->
                                     order.status() == PREPARING
-                                            && order.handover().packedAt() != null,
+                                            && order.handover().inCellarSince() != null,
                             CustomerActions::requestWithdrawal),
                     withAccount(
                             "use the public withdrawal form",

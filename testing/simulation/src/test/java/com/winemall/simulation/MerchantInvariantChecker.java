@@ -173,6 +173,16 @@ final class MerchantInvariantChecker {
         return lacking;
     }
 
+    /// Is called when staff have postponed an order.
+    void postponed(OrderNotes notes) {
+        var handover = order(notes).handover();
+        require(
+                handover.inCellarSince() == null || handover.packedAt() != null,
+                SHIPPED,
+                "The cellar keeps %s, which is postponed and not packed.",
+                notes);
+    }
+
     /// Is called when the box of an order was shipped or handed over.
     void boxLeft(OrderNotes notes) {
         require(

@@ -54,6 +54,7 @@ final class StaffActions {
                             in(PREPARING, READY),
                             StaffActions::switchMethod),
                     new Action("print a slip", 4, in(PREPARING), StaffActions::printSlip),
+                    new Action("claim for the warehouse", 2, in(PREPARING), StaffActions::claim),
                     new Action("postpone", 2, in(NOTPAYED, PREPARING), StaffActions::postpone),
                     new Action(
                             "end a postponement",
@@ -65,7 +66,7 @@ final class StaffActions {
                     new Action(
                             "unpack",
                             1,
-                            order -> order.handover().packedAt() != null,
+                            order -> order.handover().inCellarSince() != null,
                             StaffActions::unpack),
                     new Action("ship", 14, in(PREPARING), StaffActions::ship),
                     new Action("withdraw a shipment", 3, in(SHIPPING), StaffActions::undoShipment),
@@ -147,6 +148,13 @@ final class StaffActions {
         }
     }
 
+    private static void claim(ActionContext context) {
+        if (context.change(it -> it.box().sendToCellar()) instanceof Done) {
+            context.log(
+                    "The warehouse claims %s, and picks %s.", context.notes(), fillBox(context));
+        }
+    }
+
     /// The cellar takes what the order says, unless it has done so before.
     private static Bottles fillBox(ActionContext context) {
         var notes = context.notes();
@@ -169,6 +177,7 @@ final class StaffActions {
         var until = context.shop().now().plus(Duration.ofDays(days));
         if (context.change(it -> it.box().postpone(until)) instanceof Done) {
             context.log("Staff keep %s back for %d days.", context.notes(), days);
+            context.invariants().postponed(context.notes());
         }
     }
 

@@ -6,7 +6,6 @@ import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.queries.OrderListRepository;
 import com.winemall.order.orders.queries.OrderListRepository.Search;
 import com.winemall.order.orders.storage.OrderRepository;
-import com.winemall.order.orders.web.CellarHandoff;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.order.orders.web.OrderViewAssembler;
 import com.winemall.settings.CurrentSettings;
@@ -19,7 +18,6 @@ import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.heavy.HeavyWork;
 import com.winemall.starter.web.heavy.Workload;
 import com.winemall.starter.web.input.KnownParameters;
-import com.winemall.tokens.Role;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.enums.ParameterIn;
@@ -49,7 +47,6 @@ class StaffOrderController {
     private final OrderRepository orders;
     private final WorkbookService workbooks;
     private final CurrentSettings settings;
-    private final CellarHandoff cellar;
     private final OrderViewAssembler views;
 
     StaffOrderController(
@@ -57,13 +54,11 @@ class StaffOrderController {
             OrderRepository orders,
             WorkbookService workbooks,
             CurrentSettings settings,
-            CellarHandoff cellar,
             OrderViewAssembler views) {
         this.list = list;
         this.orders = orders;
         this.workbooks = workbooks;
         this.settings = settings;
-        this.cellar = cellar;
         this.views = views;
     }
 
@@ -86,8 +81,7 @@ class StaffOrderController {
 
                     To export all matching orders, combine `scope=all` with `Accept: text/csv`, or
                     with the `.xlsx` media type for a workbook of orders and line items. Exports
-                    reject `newestFirst` and unknown parameters. An export by `CELLAR`, or by
-                    `SUPPORT` with `status=PREPARING`, sets `sentToCellarAt` on its paid deliveries.
+                    reject `newestFirst` and unknown parameters.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
@@ -108,7 +102,9 @@ class StaffOrderController {
                         ? list.newestFirst(search, after(paging), paging.offset(), paging.size())
                         : list.page(search, after(paging), paging.offset(), paging.size());
         return PageOf.of(
-                views.read(caller, page), paging, () -> list.count(search, paging.countLimit()));
+                views.forStaff(caller, page),
+                paging,
+                () -> list.count(search, paging.countLimit()));
     }
 
     /// The file has all orders that match. If `after` is given, it starts after that order.
@@ -116,8 +112,8 @@ class StaffOrderController {
     @HeavyWork(Workload.EXPORT)
     @GetMapping(produces = "text/csv")
     ResponseEntity<StreamingResponseBody> csv(
-            Caller caller, HttpServletRequest request, @Valid Filter filter, @Valid Paging paging) {
-        return CsvWriter.download("orders.csv", file(caller, request, filter, paging)::writeCsv);
+            HttpServletRequest request, @Valid Filter filter, @Valid Paging paging) {
+        return CsvWriter.download("orders.csv", file(request, filter, paging)::writeCsv);
     }
 
     /// People read this file, so it is in the language of `Accept-Language`.
@@ -127,13 +123,12 @@ class StaffOrderController {
     ResponseEntity<StreamingResponseBody> xlsx(
             Caller caller, HttpServletRequest request, @Valid Filter filter, @Valid Paging paging) {
 
-        var selection = file(caller, request, filter, paging);
+        var selection = file(request, filter, paging);
         return workbooks.download(
                 "orders.xlsx", caller, request, file -> new OrderSheets(selection, file).write());
     }
 
-    private OrderFile file(
-            Caller caller, HttpServletRequest request, Filter filter, Paging paging) {
+    private OrderFile file(HttpServletRequest request, Filter filter, Paging paging) {
         KnownParameters.require(
                 request,
                 "scope",
@@ -146,15 +141,7 @@ class StaffOrderController {
                 "after",
                 "page",
                 "size");
-        // Any file of the cellar is a packing list. ACCOUNTING changes nothing, not even this.
-        boolean isPackingList =
-                caller.has(Role.CELLAR)
-                        || (caller.has(Role.SUPPORT) && filter.status() == OrderStatus.PREPARING);
-        return new OrderFile(
-                list,
-                search(filter),
-                after(paging),
-                isPackingList ? cellar::send : UnaryOperator.identity());
+        return new OrderFile(list, search(filter), after(paging), UnaryOperator.identity());
     }
 
     private Search search(Filter filter) {

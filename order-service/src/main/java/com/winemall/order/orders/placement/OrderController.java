@@ -176,7 +176,6 @@ class OrderController {
     }
 
     /// The security filter admits API keys, so that their rejection can say what is missing.
-    /// `scope=all` is not their default, because that list sends orders to the cellar.
     ///
     /// @param status the order status to filter by
     @RolesAllowed(AccessRules.ANY_TOKEN)
@@ -222,6 +221,6 @@ class OrderController {
     @GetMapping("/{id}")
     OrderView find(Caller caller, @PathVariable UUID id) {
         var order = OrderAccess.asCustomerOrStaff(orders, caller, id);
-        return views.readAsCustomerOrStaff(caller, order);
+        return views.forCustomerOrStaff(caller, order);
     }
 }

@@ -79,8 +79,8 @@ import org.jspecify.annotations.Nullable;
 /// @param postponedUntil the start of the first day on which the order may ship; absent once that
 ///   day has come
 /// @param addressChangedAt when the address or delivery instructions last changed after payment
-/// @param sentToCellarAt when the order was packed or, before that, was put on a packing slip,
-///   exported or read with a `CELLAR` API key. From then on, the customer can neither cancel it nor
+/// @param sentToCellarAt when the order was packed or, before that, was put on a packing slip or
+///   packing list, or claimed by a warehouse. From then on, the customer can neither cancel it nor
 ///   change its address, but can withdraw
 /// @param packedAt when the order was packed, which locks its address
 /// @param boxId the ID of the first order in the box, if orders ship together

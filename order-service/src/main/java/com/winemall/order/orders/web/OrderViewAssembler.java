@@ -23,35 +23,24 @@ import org.springframework.stereotype.Component;
 public class OrderViewAssembler {
 
     private final SkuClient skus;
-    private final CellarHandoff cellar;
 
-    OrderViewAssembler(SkuClient skus, CellarHandoff cellar) {
+    OrderViewAssembler(SkuClient skus) {
         this.skus = skus;
-        this.cellar = cellar;
     }
 
-    /// Returns the views, and changes no order.
     public List<OrderView> forStaff(Caller reader, List<Order> orders) {
-        return views(orders, skusFor(reader, orders));
-    }
-
-    /// Like [#forStaff], and sends the orders to the cellar if the reader is an API key that can
-    /// ship them. People read the live console.
-    public List<OrderView> read(Caller reader, List<Order> orders) {
-        // The lookup comes first, so that a failed request leaves the orders to their customers.
         var found = skusFor(reader, orders);
-        boolean canShip = isApiKey(reader) && reader.has(Role.CELLAR);
-        return views(canShip ? cellar.send(orders) : orders, found);
+        return orders.stream().map(it -> OrderView.forStaff(it, found)).toList();
     }
 
-    /// Like [#read], but the order's own customer gets the customer's view.
-    public OrderView readAsCustomerOrStaff(Caller reader, Order order) {
+    /// Like [#forStaff], but the order's own customer gets the customer's view.
+    public OrderView forCustomerOrStaff(Caller reader, Order order) {
         return owns(reader, order)
                 ? OrderView.of(order, reader)
-                : read(reader, List.of(order)).getFirst();
+                : forStaff(reader, List.of(order)).getFirst();
     }
 
-    /// Returns the views of the other orders in this order's box, and changes no order.
+    /// Returns the views of the other orders in this order's box.
     public List<OrderView> inBoxWith(Caller reader, Order order, List<Order> others) {
         return owns(reader, order)
                 ? others.stream().map(it -> OrderView.of(it, reader)).toList()
@@ -73,10 +62,6 @@ public class OrderViewAssembler {
                         .map(LineItem::productId)
                         .collect(Collectors.toSet());
         return skus.of(wines, Caller.currentAuthorization());
-    }
-
-    private static List<OrderView> views(List<Order> orders, Map<ProductId, String> skus) {
-        return orders.stream().map(it -> OrderView.forStaff(it, skus)).toList();
     }
 
     private static boolean owns(Caller reader, Order order) {

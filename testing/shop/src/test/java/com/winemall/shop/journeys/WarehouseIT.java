@@ -49,8 +49,10 @@ class WarehouseIT extends Journey {
 
         assertThat(terminal.run(steps.get(1) + "echo $order"))
                 .isEqualToIgnoringNewLines(first.id());
+        assertThat(first.read().has("sentToCellarAt")).isFalse();
         assertThat(terminal.run(steps.get(2)).lines())
-                .containsExactly("2 x WH-BOTTLE", "1 x WH-CASE");
+                .containsExactly("PREPARING", "2 x WH-BOTTLE", "1 x WH-CASE");
+        assertThat(added.read().has("sentToCellarAt")).isTrue();
         assertThat(terminal.run(steps.get(4))).contains("BOX_NOT_PACKED");
         assertThat(terminal.run(steps.get(3))).contains("110 Sejong-daero", "1 x WH-CASE");
 

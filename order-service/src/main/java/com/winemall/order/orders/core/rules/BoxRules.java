@@ -224,7 +224,8 @@ public record BoxRules(Order order, OrderBatch batch) {
                 .ifPresent(new BillingRules(order, batch)::lowerDeliveryRate);
     }
 
-    /// Keeps all orders of the box that have not left the shop from being packed and shipped.
+    /// Keeps all orders of the box that have not left the shop from being packed and shipped, and
+    /// takes those that are not packed back from the cellar.
     ///
     /// @param until the start of the first day on which they may ship; null to lift the restriction
     public Outcome postpone(@Nullable Instant until) {
@@ -236,7 +237,7 @@ public record BoxRules(Order order, OrderBatch batch) {
         }
         Stream.concat(Stream.of(order), batch.othersInBoxOf(order).stream())
                 .filter(BoxRules::canStillShip)
-                .forEach(it -> it.dispatch().postponeUntil(until));
+                .forEach(it -> new ShippingRules(it, batch).postponeUntil(until));
         return new Outcome.Done(order);
     }
 
@@ -247,9 +248,9 @@ public record BoxRules(Order order, OrderBatch batch) {
     }
 
     /// Records that the cellar gets the paid orders of the box to pack. Idempotent.
-    public void sendToCellar() {
-        new ShippingRules(order, batch).sendToCellar();
-        companions().forEach(it -> new ShippingRules(it, batch).sendToCellar());
+    public Outcome sendToCellar() {
+        var others = companions();
+        return onHold(others).orElseGet(() -> forAll(others, ShippingRules::sendToCellar));
     }
 
     /// Packs the paid orders of the box. One that is on hold stays out, and is sent later.

@@ -12,6 +12,7 @@ import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import java.time.Instant;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Packs an order and records its shipment and delivery. Orders can share a box, so these steps go
 /// through [BoxRules].
@@ -30,6 +31,18 @@ public record ShippingRules(Order order, OrderBatch batch) {
                 return new Outcome.Done(order);
             }
         }
+        var rejection = packingRejection();
+        if (rejection != null) {
+            return rejection;
+        }
+        if (order.handover().packedAt() == null) {
+            order.dispatch().setPacked(true);
+            batch.packingSteps.put(order.id(), PackingStep.PACKED);
+        }
+        return new Outcome.Done(order);
+    }
+
+    private @Nullable Outcome packingRejection() {
         if (!canBeSent()) {
             return new Outcome.NotForDelivery(order);
         }
@@ -39,21 +52,15 @@ public record ShippingRules(Order order, OrderBatch batch) {
         if (order.hold() != null) {
             return new Outcome.OnHold(order.hold());
         }
-        if (order.fulfilment() == null) {
-            return new Outcome.NoAddress();
-        }
-        if (order.handover().packedAt() == null) {
-            order.dispatch().setPacked(true);
-            batch.packingSteps.put(order.id(), PackingStep.PACKED);
-        }
-        return new Outcome.Done(order);
+        return order.fulfilment() == null ? new Outcome.NoAddress() : null;
     }
 
-    void sendToCellar() {
+    Outcome sendToCellar() {
         if (order.dispatch().awaitsCellar()) {
             order.dispatch().setSentToCellar(true);
             batch.packingSteps.put(order.id(), PackingStep.SENT_TO_CELLAR);
         }
+        return Objects.requireNonNullElse(packingRejection(), new Outcome.Done(order));
     }
 
     /// Unpacks the order, and gives its customer the say again.
@@ -64,6 +71,15 @@ public record ShippingRules(Order order, OrderBatch batch) {
             batch.packingSteps.put(order.id(), PackingStep.TAKEN_FROM_CELLAR);
         }
         return outcome;
+    }
+
+    /// A packed order stays in the cellar, because only the cellar can say that it has opened the
+    /// parcel again.
+    void postponeUntil(@Nullable Instant until) {
+        order.dispatch().postponeUntil(until);
+        if (until != null && order.handover().packedAt() == null) {
+            takeBackFromCellar();
+        }
     }
 
     public Outcome unpack() {

@@ -99,6 +99,22 @@ class BoxRulesTest {
     }
 
     @Test
+    void postponing_takes_the_whole_box_back_from_the_cellar_and_lifting_the_date_does_not() {
+        add(second, first);
+        second.paid();
+        does(first, BoxRules::sendToCellar);
+        does(first, it -> it.postpone(null));
+        assertThat(second.order.handover().inCellarSince()).isNotNull();
+
+        does(second, it -> it.postpone(StoredOrder.day(10)));
+
+        assertThat(first.order.handover().inCellarSince()).isNull();
+        assertThat(second.order.handover().inCellarSince()).isNull();
+        add(third, first);
+        assertThat(third.order.handover().boxId()).isEqualTo(first.order.id());
+    }
+
+    @Test
     void a_switch_to_pickup_ends_a_postponement() {
         does(first, it -> it.postpone(StoredOrder.day(10)));
 
