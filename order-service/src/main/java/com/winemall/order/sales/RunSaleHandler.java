@@ -116,9 +116,17 @@ public class RunSaleHandler {
     }
 
     /// Opens an offer before its planned start, and waits until each item is open or lacks units.
-    public Optional<Outcome> open(SaleId id) {
+    ///
+    /// @param check gets the leading item of the locked offer; if it throws, nothing changes
+    public Optional<Outcome> open(SaleId id, Consumer<Sale> check) {
         Predicate<Sale> isDecided = it -> !(opening(it) instanceof Outcome.ReplyPending);
-        return offerCommand(id, "sale opened by an operator", locked -> locked.rules().open())
+        return offerCommand(
+                        id,
+                        "sale opened by an operator",
+                        locked -> {
+                            check.accept(locked.current().leading());
+                            return locked.rules().open();
+                        })
                 .map(outcome ->
                         outcome instanceof Outcome.Done
                                 ? opening(await(id, isDecided, timeouts.opening()).leading())

@@ -16,7 +16,7 @@ public record Holiday(Instant from, Instant until, LocalizedText message) {
     public static final Problem SHOP_ON_HOLIDAY =
             new Problem("SHOP_ON_HOLIDAY", 409, "The shop is closed");
 
-    boolean includes(Instant now) {
+    public boolean includes(Instant now) {
         return !now.isBefore(from) && now.isBefore(until);
     }
 

@@ -93,19 +93,39 @@ public class HolidayCache implements ChannelListener {
                 .filter(it -> it.until().isAfter(clock.instant()));
     }
 
-    void set(Holiday holiday) {
-        change(plan -> plan.set(holiday));
+    /// Returns the stored holiday, and keeps it from changing until the caller's transaction ends.
+    public Optional<Holiday> lockPlanned() {
+        return Optional.ofNullable(plans.findLockedById(HolidayPlan.SINGLETON_ID).holiday());
+    }
+
+    void set(Holiday holiday, HolidayGuard guard) {
+        change(plan -> {
+            var before = plan.holiday();
+            var now = clock.instant();
+            // A running holiday that keeps its end is the same holiday, and keeps its start.
+            if (before != null
+                    && before.includes(now)
+                    && holiday.includes(now)
+                    && before.until().equals(holiday.until())) {
+                plan.set(new Holiday(before.from(), before.until(), holiday.message()));
+            } else {
+                guard.check(holiday);
+                archive(before);
+                plan.set(holiday);
+            }
+        });
     }
 
     void remove() {
-        change(HolidayPlan::clear);
+        change(plan -> {
+            archive(plan.holiday());
+            plan.clear();
+        });
     }
 
     private void change(Consumer<HolidayPlan> change) {
         transaction.executeWithoutResult(_ -> {
-            var plan = plans.findLockedById(HolidayPlan.SINGLETON_ID);
-            archive(plan.holiday());
-            change.accept(plan);
+            change.accept(plans.findLockedById(HolidayPlan.SINGLETON_ID));
             notifications.sendWithCommit(CHANNEL, List.of("changed"));
         });
         resync();

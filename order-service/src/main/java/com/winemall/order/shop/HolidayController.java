@@ -2,6 +2,7 @@ package com.winemall.order.shop;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.input.TextForm;
 import io.swagger.v3.oas.annotations.Operation;
@@ -40,10 +41,12 @@ class HolidayController {
     private static final Duration AHEAD_MAX = Duration.ofDays(366);
 
     private final HolidayCache holidays;
+    private final HolidayGuard guard;
     private final Clock clock;
 
-    HolidayController(HolidayCache holidays, Clock clock) {
+    HolidayController(HolidayCache holidays, HolidayGuard guard, Clock clock) {
         this.holidays = holidays;
+        this.guard = guard;
         this.clock = clock;
     }
 
@@ -70,8 +73,12 @@ class HolidayController {
                     """
                     Replaces any existing holiday. `from` defaults to now, and `until` must be
                     within a year.
+
+                    Fails with `SALE_DURING_HOLIDAY` if a release or ballot opens, opens a tier or
+                    stops taking entries during the holiday. `sales` has their `id` and `name`.
                     """)
     @RolesAllowed("ADMIN")
+    @ProblemCodes("409 SALE_DURING_HOLIDAY")
     @PutMapping
     HolidayView set(Caller caller, @Valid @RequestBody NewHoliday body) {
         var now = clock.instant();
@@ -84,7 +91,8 @@ class HolidayController {
             throw ProblemException.invalid("until", "must be in the future, and after from");
         }
         holidays.set(
-                new Holiday(from.truncatedTo(ChronoUnit.SECONDS), until, body.message().text()));
+                new Holiday(from.truncatedTo(ChronoUnit.SECONDS), until, body.message().text()),
+                guard);
         log.atInfo()
                 .addKeyValue("callerId", caller.id())
                 .addKeyValue("from", from)

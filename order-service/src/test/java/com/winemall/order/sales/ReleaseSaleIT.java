@@ -36,6 +36,7 @@ import com.winemall.firstcome.reconciliation.PoolService;
 import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.order.AnotherInstance;
 import com.winemall.order.Client;
+import com.winemall.order.EarlierSales;
 import com.winemall.order.InMemoryStockClient;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
@@ -583,6 +584,7 @@ class ReleaseSaleIT {
 
     @Test
     void in_the_holidays_a_batch_admits_no_entry() {
+        EarlierSales.moveIntoThePast(jdbc);
         var sale = merchant.opened(plan().quantity(1));
         var holiday =
                 "{\"until\":\"%s\",\"message\":{\"ko\":\"휴무\",\"en\":\"Away\"}}"

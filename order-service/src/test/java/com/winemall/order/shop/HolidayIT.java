@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
+import com.winemall.order.EarlierSales;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TestResponse;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -37,6 +39,11 @@ class HolidayIT {
     HolidayIT(@LocalServerPort int port, JdbcClient jdbc) {
         this.shop = new Shop(port);
         this.jdbc = jdbc;
+    }
+
+    @BeforeEach
+    void end_earlier_sales() {
+        EarlierSales.moveIntoThePast(jdbc);
     }
 
     @AfterEach
@@ -122,6 +129,14 @@ class HolidayIT {
         TestClock.RUNNING.advance(Duration.ofMinutes(1));
         shop.customer.post("/api/orders", ORDER).expect(202);
         assertThat(shop.admin.get("/api/holiday").has("holiday")).isFalse();
+    }
+
+    @Test
+    void saving_a_running_holiday_again_keeps_its_start() {
+        var from = close(now, tomorrow).expect(200).time("/holiday/from");
+        TestClock.RUNNING.advance(Duration.ofHours(1));
+
+        assertThat(close(from, tomorrow).expect(200).time("/holiday/from")).isEqualTo(from);
     }
 
     @Test

@@ -6,6 +6,7 @@ import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.SaleKind;
 import com.winemall.order.sales.web.SaleView;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
@@ -56,7 +57,9 @@ class NewSaleController {
             description =
                     """
                     Schedules a release (flash sale), allocation or ballot, and reserves its stock.
-                    Any `missing` units are reserved as they arrive. A sale cannot offer goods.
+                    Any `missing` units are reserved as they arrive. A sale cannot offer goods. A
+                    release or ballot cannot open, open a tier or stop taking entries during the
+                    shop's holiday (`SALE_DURING_HOLIDAY`, with `from` and `until`).
 
                     - `tiers` open in sequence. Each targets a grade or group, and the last is open
                       to all customers. A tier whose group does not exist admits no one. A tier can
@@ -97,6 +100,7 @@ class NewSaleController {
                     default), `RELEASE` or `STAFF`.
                     """)
     @RolesAllowed("ADMIN")
+    @ProblemCodes("409 SALE_DURING_HOLIDAY")
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(

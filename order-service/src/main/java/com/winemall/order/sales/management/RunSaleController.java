@@ -44,6 +44,7 @@ import org.springframework.web.bind.annotation.RestController;
 class RunSaleController {
 
     private final RunSaleHandler runHandler;
+    private final SaleHolidayPolicy holidayPolicy;
     private final SaleFinder saleFinder;
     private final SaleViewAssembler views;
     private final SaleProblemMapper problemMapper;
@@ -51,11 +52,13 @@ class RunSaleController {
 
     RunSaleController(
             RunSaleHandler runHandler,
+            SaleHolidayPolicy holidayPolicy,
             SaleFinder saleFinder,
             SaleViewAssembler views,
             SaleProblemMapper problemMapper,
             IdempotencyService idempotency) {
         this.runHandler = runHandler;
+        this.holidayPolicy = holidayPolicy;
         this.saleFinder = saleFinder;
         this.views = views;
         this.problemMapper = problemMapper;
@@ -80,11 +83,12 @@ class RunSaleController {
         "403 CONFLICT_OF_INTEREST",
         "404 SALE_NOT_FOUND",
         "409 NOT_ENOUGH_STOCK",
+        "409 SALE_DURING_HOLIDAY",
         "409 WRONG_STATUS"
     })
     @PostMapping("/{id}/open")
     SaleView open(@PathVariable UUID id) {
-        return view(id, runHandler.open(new SaleId(id)));
+        return view(id, runHandler.open(new SaleId(id), holidayPolicy::checkOpeningNow));
     }
 
     /// @param id the sale ID

@@ -150,6 +150,7 @@ class SaleController {
         "409 SALE_IS_TARGET_RELEASE",
         "409 NOT_ENOUGH_STOCK",
         "409 OVER_ALLOCATED",
+        "409 SALE_DURING_HOLIDAY",
         "409 TERMS_PROMISED",
         "409 UNITS_PROMISED",
         "409 WRONG_STATUS"

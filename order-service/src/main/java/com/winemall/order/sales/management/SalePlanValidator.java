@@ -18,11 +18,17 @@ class SalePlanValidator {
 
     private final Beacon beacon;
     private final PackSizeRepository packSizes;
+    private final SaleHolidayPolicy holidayPolicy;
     private final Clock clock;
 
-    SalePlanValidator(Beacon beacon, PackSizeRepository packSizes, Clock clock) {
+    SalePlanValidator(
+            Beacon beacon,
+            PackSizeRepository packSizes,
+            SaleHolidayPolicy holidayPolicy,
+            Clock clock) {
         this.beacon = beacon;
         this.packSizes = packSizes;
+        this.holidayPolicy = holidayPolicy;
         this.clock = clock;
     }
 
@@ -32,10 +38,13 @@ class SalePlanValidator {
 
     /// @param productId the wine whose numbers change, or null for the first one
     List<SalePlan> plansAfter(Offer offer, SalePatch body, @Nullable UUID productId) {
-        return NewSale.requireValid(
-                offer.first().kind(),
-                requireWines(body.applyTo(offer, productId, beacon)),
-                clock.instant());
+        var plans =
+                NewSale.requireValid(
+                        offer.first().kind(),
+                        requireWines(body.applyTo(offer, productId, beacon)),
+                        clock.instant());
+        holidayPolicy.checkChange(offer.leading(), plans.getFirst());
+        return plans;
     }
 
     /// A sale's order may have a single line, and goods are sold only with wine.

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
 
 /// Validates a new sale, and stores it with its story.
 @Component
@@ -22,20 +23,26 @@ class ScheduleSaleHandler {
     private final SalePlanValidator validator;
     private final SaleFinder saleFinder;
     private final SaleChangeService saleChanges;
+    private final SaleHolidayPolicy holidayPolicy;
     private final StoryRepository stories;
     private final ShopPictureRepository pictures;
+    private final TransactionOperations transaction;
 
     ScheduleSaleHandler(
             SalePlanValidator validator,
             SaleFinder saleFinder,
             SaleChangeService saleChanges,
+            SaleHolidayPolicy holidayPolicy,
             StoryRepository stories,
-            ShopPictureRepository pictures) {
+            ShopPictureRepository pictures,
+            TransactionOperations transaction) {
         this.validator = validator;
         this.saleFinder = saleFinder;
         this.saleChanges = saleChanges;
+        this.holidayPolicy = holidayPolicy;
         this.stories = stories;
         this.pictures = pictures;
+        this.transaction = transaction;
     }
 
     /// @throws ProblemException if the sale is invalid
@@ -51,6 +58,11 @@ class ScheduleSaleHandler {
     }
 
     Offer handle(ScheduleSale sale) {
+        return transaction.execute(_ -> store(sale));
+    }
+
+    private Offer store(ScheduleSale sale) {
+        holidayPolicy.checkNew(sale.kind(), sale.plans().getFirst());
         var offer =
                 saleChanges.schedule(
                         sale.kind(),
