@@ -1,6 +1,7 @@
 package com.winemall.order.invoices;
 
 import com.winemall.order.invoices.document.Invoice;
+import com.winemall.settings.VatNumber;
 import com.winemall.starter.web.ProblemException;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
@@ -10,8 +11,8 @@ import java.text.Normalizer;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// The billing address on an order's invoices. Tax and registration numbers are not validated,
-/// because no validator covers every valid format.
+/// The billing address on an order's invoices. The VAT number's format is checked, but no number is
+/// looked up in a register.
 ///
 /// @param name the person's name
 /// @param company the company name
@@ -37,7 +38,8 @@ record BillingAddress(
 
     /// Returns the address as it is stored and printed.
     ///
-    /// @throws ProblemException if the country is unknown, or a required text has nothing to print
+    /// @throws ProblemException if the country is unknown, the VAT number is malformed, or a
+    ///   required text has nothing to print
     BillingAddress normalized() {
         if (!Locale.getISOCountries(Locale.IsoCountryCode.PART1_ALPHA2).contains(country)) {
             throw ProblemException.invalid("country", "must be a country (ISO 3166-1)");
@@ -50,10 +52,19 @@ record BillingAddress(
                 oneLine(postalCode),
                 oneLine(town),
                 country,
+                normalizedVatNumber(),
+                oneLine(businessNumber));
+    }
+
+    private @Nullable String normalizedVatNumber() {
+        var number =
                 vatNumber == null
                         ? null
-                        : oneLine(vatNumber.replaceAll("[\\h.]", "").toUpperCase(Locale.ROOT)),
-                oneLine(businessNumber));
+                        : oneLine(vatNumber.replaceAll("[\\h.]", "").toUpperCase(Locale.ROOT));
+        if (number != null && !VatNumber.isWellFormed(number, country)) {
+            throw ProblemException.invalid("vatNumber", VatNumber.FORMAT);
+        }
+        return number;
     }
 
     Invoice.Buyer buyer() {

@@ -196,7 +196,7 @@ class InvoiceIssuer {
                 now);
     }
 
-    /// Without a billing address, the buyer is the recipient of the parcel, or else the user.
+    /// Without a billing address, the buyer is the customer, whoever receives the parcel.
     private InvoicedOrder invoiced(
             Order order, InvoiceState state, @Nullable Addressee addressee, ShopSettings shop) {
         var earlier = InvoicedOrder.mainInvoice(state.issued()).map(IssuedDocument::content);
@@ -210,14 +210,13 @@ class InvoiceIssuer {
         Invoice.Buyer buyer;
         if (state.address() != null) {
             buyer = state.address().address().buyer();
-        } else if (delivery.address() != null && delivery.name() != null) {
-            buyer = Invoice.Buyer.consumer(delivery.name(), delivery.address());
         } else {
             var name =
                     addressee == null
                             ? TEXTS.get(language, "invoice.unknownBuyer")
                             : addressee.name();
-            buyer = earlier.map(Invoice::buyer).orElse(Invoice.Buyer.consumer(name, null));
+            var customer = earlier.map(Invoice::buyer).orElse(Invoice.Buyer.consumer(name, null));
+            buyer = BuyerRules.at(delivery, customer);
         }
         return new InvoicedOrder(
                 state.bookings(),

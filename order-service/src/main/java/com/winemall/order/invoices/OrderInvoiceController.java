@@ -78,7 +78,8 @@ class OrderInvoiceController {
             summary = "Set an order's billing address",
             description =
                     """
-                    By default, invoices use the delivery address, or otherwise the customer's name.
+                    By default, invoices have the customer's name, and the delivery address if the
+                    parcel is addressed to that name.
                     An issued invoice is corrected with a credit note and a new invoice. Customers
                     can do this twice within 30 days of the first invoice, and `SUPPORT` at any
                     time. Resending the same address has no effect. Fails with

@@ -8,6 +8,7 @@ import com.winemall.order.settings.pictures.PictureField;
 import com.winemall.order.settings.pictures.ShopPictureRepository;
 import com.winemall.settings.ShopSettings;
 import com.winemall.settings.Siren;
+import com.winemall.settings.VatNumber;
 import com.winemall.settings.delivery.DeliveryZone;
 import com.winemall.settings.delivery.ZoneVat;
 import com.winemall.settings.law.PrescribedNotice;
@@ -108,6 +109,11 @@ class SettingsRules {
             throw ProblemException.invalid(
                     "value.prefix",
                     "must have only capital letters, digits and hyphens, and not begin with TEST or a hyphen");
+        }
+        // The footer shows the number even while invoices are off.
+        var vatNumber = invoices.vatNumber();
+        if (vatNumber != null && !VatNumber.isWellFormed(vatNumber, after.region().country())) {
+            throw ProblemException.invalid("value.vatNumber", VatNumber.FORMAT);
         }
         if (invoices.enabled()) {
             requireSeller(after, "each invoice");

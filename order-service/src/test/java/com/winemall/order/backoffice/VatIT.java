@@ -174,8 +174,8 @@ class VatIT {
                 """);
         assertThat(shop.admin.get("/api/opening").text("invoicing")).isEqualTo("SIREN_MISSING");
 
-        var rejected = save("invoices", "{\"enabled\":true,\"vatNumber\":\"12345\"}");
-        save("invoices", "{\"enabled\":false,\"vatNumber\":\"12345\"}").expect(200);
+        var rejected = save("invoices", "{\"enabled\":true,\"vatNumber\":\"DE136695976\"}");
+        save("invoices", "{\"enabled\":false,\"vatNumber\":\"DE136695976\"}").expect(200);
 
         assertThat(rejected.invalidField()).isEqualTo("value.vatNumber");
         assertThat(shop.admin.get("/api/opening").text("invoicing")).isEqualTo("OFF");

@@ -513,9 +513,7 @@ class InvoiceIT {
     }
 
     @Test
-    void a_trial_has_its_own_series_which_the_live_shop_does_not_list(
-            @Autowired TrialSwitch trial) {
-        trial.set(true);
+    void a_gift_and_its_refund_are_billed_to_the_buyer() {
         setInvoicing(true);
         var order = shop.paymentRequested();
         var delivery =
@@ -525,10 +523,35 @@ class InvoiceIT {
                 """;
         shop.customer.put("/api/orders/" + order + "/fulfilment", delivery).expect(200);
         shop.pay(order);
+        shop.refund(order, 5_000).expect(201);
 
-        assertThat(awaitDocuments(order, 1).values("buyer")).containsExactly("Kim");
-        assertThat(shop.get(order, "/invoices").values("number"))
-                .containsExactly("TEST-" + number(1));
+        assertThat(awaitDocuments(order, 2).values("buyer"))
+                .containsExactly("Jane Roe", "Jane Roe");
+    }
+
+    @Test
+    void a_malformed_vat_number_reaches_no_invoice() {
+        setInvoicing(true);
+        var order = shop.paymentRequested();
+
+        var seller = save("{\"enabled\":true,\"vatNumber\":\"FR12\"}");
+        var buyer =
+                shop.customer.put(
+                        "/api/orders/" + order + "/billing-address",
+                        address("Bistro").replace("fr 40 303 265 045", "FR12"));
+
+        assertThat(seller.expect(400).invalidField()).isEqualTo("value.vatNumber");
+        assertThat(buyer.expect(400).invalidField()).isEqualTo("vatNumber");
+    }
+
+    @Test
+    void a_trial_has_its_own_series_which_the_live_shop_does_not_list(
+            @Autowired TrialSwitch trial) {
+        trial.set(true);
+        setInvoicing(true);
+        var order = shop.paid();
+
+        assertThat(awaitDocuments(order, 1).values("number")).containsExactly("TEST-" + number(1));
 
         trial.set(false);
         assertThat(shop.admin.get("/api/invoices").expect(200).values("number"))

@@ -98,7 +98,7 @@ public final class InvoicesDemo extends LocalDemo {
         var changed = (ObjectNode) invoicing.deepCopy();
         return changed.put("enabled", true)
                 .put("prefix", prefix)
-                .put("vatNumber", invoicing.path("vatNumber").asString("000-00-00000"));
+                .put("vatNumber", invoicing.path("vatNumber").asString("KR0000000000"));
     }
 
     private void customersOrder() {
