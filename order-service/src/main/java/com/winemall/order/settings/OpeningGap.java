@@ -4,9 +4,13 @@ import com.winemall.settings.InitialSettings;
 import com.winemall.settings.ShopSettings;
 import com.winemall.settings.language.Messages;
 import com.winemall.settings.law.AdultsOnly;
+import com.winemall.settings.law.LegalFiles;
 import com.winemall.settings.sections.LegalText;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A missing step that keeps a new shop from opening, as far as order-service can tell.
@@ -21,9 +25,9 @@ enum OpeningGap {
     WITHDRAWAL_DAYS,
     /// The merchant has saved neither delivery nor pick-up.
     FULFILMENT,
-    /// No terms of sale are published, or only the template.
+    /// No terms of sale are published, or they still have the template's mark or placeholders.
     TERMS,
-    /// No privacy policy is published, or only the template.
+    /// No privacy policy is published, or it still has the template's mark or placeholders.
     PRIVACY,
     /// The official text or artwork of a notice that the law prescribes is missing.
     NOTICES,
@@ -37,6 +41,8 @@ enum OpeningGap {
     TRIAL_ORDER;
 
     private static final Messages TEXTS = Messages.named("orders");
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\[[^]]+]");
 
     /// @param decided the sections whose values the merchant has chosen
     static Set<OpeningGap> in(
@@ -60,10 +66,10 @@ enum OpeningGap {
                                         && !decided.contains(SectionName.PICKUP);
                         case TERMS ->
                                 !decided.contains(SectionName.TERMS)
-                                        || isTemplate(shop.texts().terms());
+                                        || isUnfinished("terms", shop.texts().terms());
                         case PRIVACY ->
                                 !decided.contains(SectionName.PRIVACY)
-                                        || isTemplate(shop.texts().privacy());
+                                        || isUnfinished("privacy", shop.texts().privacy());
                         case NOTICES -> !shop.notices().missingUnder(shop.law()).isEmpty();
                         case AGE_CHECK ->
                                 shop.law().isKorean()
@@ -80,12 +86,23 @@ enum OpeningGap {
         return gaps;
     }
 
-    private static boolean isTemplate(@Nullable LegalText published) {
-        return published != null
-                && published.text().byLanguage().entrySet().stream()
-                        .anyMatch(text ->
-                                text.getValue()
-                                        .startsWith(
-                                                TEXTS.get(text.getKey(), "legal.templateMark")));
+    private static boolean isUnfinished(String name, @Nullable LegalText published) {
+        if (published == null) {
+            return false;
+        }
+        var placeholders = placeholdersOfTemplate(name);
+        return published.text().byLanguage().entrySet().stream()
+                .anyMatch(text ->
+                        text.getValue().startsWith(TEXTS.get(text.getKey(), "legal.templateMark"))
+                                || placeholders.stream().anyMatch(text.getValue()::contains));
+    }
+
+    /// Other brackets are the merchant's own, such as a reference to an annex.
+    private static List<String> placeholdersOfTemplate(String name) {
+        return LegalFiles.read(name, null).versions().values().stream()
+                .flatMap(template -> template.byLanguage().values().stream())
+                .flatMap(text -> PLACEHOLDER.matcher(text).results())
+                .map(MatchResult::group)
+                .toList();
     }
 }

@@ -30,6 +30,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OpeningGapTest {
 
@@ -94,6 +96,20 @@ class OpeningGapTest {
                                 true,
                                 false))
                 .containsExactly(OpeningGap.TERMS, OpeningGap.PRIVACY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'To [name, postal address and email address]:', true",
+        "'Unter [Internetadresse Ihres Shops]/withdrawal', true",
+        "'To Cave Roe, 1 rue du Port. See [Annex 1].', false"
+    })
+    void terms_are_unfinished_while_they_have_a_placeholder_of_the_template(
+            String wording, boolean isGap) {
+        var shop = READY.with(new LegalTexts(text("약관", wording), text("방침", "Ours")));
+
+        assertThat(OpeningGap.in(shop, DECIDED, true, true, false))
+                .isEqualTo(isGap ? Set.of(OpeningGap.TERMS) : Set.of());
     }
 
     @Test
