@@ -38,7 +38,7 @@ info:
     identifier: Apache-2.0
     name: Apache-2.0
   title: WineMall
-  version: 2.2.0-SNAPSHOT
+  version: 2.1.0
 servers:
 - description: Generated server url
   url: http://localhost:8080
@@ -4137,7 +4137,11 @@ paths:
       description: |-
         Replaces any existing holiday. `from` defaults to now, and `until` must be within a year.
 
+        Fails with `SALE_DURING_HOLIDAY` if a release or ballot opens, opens a tier or stops taking entries during the holiday. `sales` has their `id` and `name`.
+
         **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `SALE_DURING_HOLIDAY`.
       operationId: holidaySet
       requestBody:
         content:
@@ -4157,6 +4161,8 @@ paths:
       summary: Schedule a holiday
       tags:
       - Holiday
+      x-problem-codes:
+      - 409 SALE_DURING_HOLIDAY
       x-roles:
       - ADMIN
   /api/invoices:
@@ -5406,7 +5412,7 @@ paths:
 
         Staff can set `scope=all` to search all customers' orders, and API keys must. These results include `customerId`, and are sorted oldest first unless `newestFirst=true`. `q` matches order numbers (the last eight characters of the ID) and tracking numbers regardless of separators, even within longer text.
 
-        To export all matching orders, combine `scope=all` with `Accept: text/csv`, or with the `.xlsx` media type for a workbook of orders and line items. Exports reject `newestFirst` and unknown parameters. An export by `CELLAR`, or by `SUPPORT` with `status=PREPARING`, sets `sentToCellarAt` on its paid deliveries.
+        To export all matching orders, combine `scope=all` with `Accept: text/csv`, or with the `.xlsx` media type for a workbook of orders and line items. Exports reject `newestFirst` and unknown parameters.
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: orderList
@@ -5712,6 +5718,59 @@ paths:
       - SUPPORT
       - ACCOUNTING
       - ADMIN
+  /api/orders/packing-list:
+    post:
+      description: |-
+        Returns a workbook of the `PREPARING` orders that are not postponed. Sets `sentToCellarAt` on each delivery in it that is not on hold, so that its customer can no longer cancel it. Unknown parameters are rejected.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
+      operationId: fulfilmentCreatePackingList
+      parameters:
+      - description: "The search text, as in `GET /api/orders`."
+        in: query
+        name: q
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          maxLength: 200
+          minLength: 0
+      - description: "The earliest order date (inclusive), in the shop's time zone."
+        in: query
+        name: from
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: date
+      - description: "The latest order date (inclusive), in the shop's time zone."
+        in: query
+        name: until
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: date
+      responses:
+        "200":
+          content:
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema:
+                type: string
+                format: binary
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Create a packing list
+      tags:
+      - Fulfilment
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ADMIN
   /api/orders/pending:
     get:
       description: |-
@@ -5952,7 +6011,7 @@ paths:
   /api/orders/{id}/billing-address:
     put:
       description: |-
-        By default, invoices use the delivery address, or otherwise the customer's name. An issued invoice is corrected with a credit note and a new invoice. Customers can do this twice within 30 days of the first invoice, and `SUPPORT` at any time. Resending the same address has no effect. Fails with `BILLING_ADDRESS_FIXED` if the order gets no invoice or its invoice is fully credited.
+        By default, invoices have the customer's name, and the delivery address if the parcel is addressed to that name. An issued invoice is corrected with a credit note and a new invoice. Customers can do this twice within 30 days of the first invoice, and `SUPPORT` at any time. Resending the same address has no effect. Fails with `BILLING_ADDRESS_FIXED` if the order gets no invoice or its invoice is fully credited.
 
         **Roles:** `CUSTOMER`, `SUPPORT`, `ADMIN`.
 
@@ -6142,6 +6201,45 @@ paths:
       - CUSTOMER
       - CELLAR
       - SUPPORT
+      - ADMIN
+  /api/orders/{id}/cellar-claim:
+    post:
+      description: |-
+        Sets `sentToCellarAt` on a paid delivery and the orders that ship with it, so that the customer can no longer cancel them, change their address or add to them. Pick the bottles only after this succeeds. Idempotent.
+
+        **Roles:** `CELLAR`, `ADMIN`.
+
+        **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `ORDER_ON_HOLD`, `WRONG_STATUS`.
+      operationId: fulfilmentClaim
+      parameters:
+      - description: The order ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Claim an order for a warehouse
+      tags:
+      - Fulfilment
+      x-problem-codes:
+      - 403 OWN_ORDER
+      - 404 ORDER_NOT_FOUND
+      - 409 FULFILMENT_MISSING
+      - 409 FULFILMENT_NOT_POSSIBLE
+      - 409 ORDER_ON_HOLD
+      - 409 WRONG_STATUS
+      x-roles:
+      - CELLAR
       - ADMIN
   /api/orders/{id}/checkout:
     get:
@@ -7145,6 +7243,8 @@ paths:
     put:
       description: |-
         Sets `postponedUntil` on a delivery that has not shipped, and on the other orders in its box. Until that day, a paid order has the hold `POSTPONED`, and cannot be packed or shipped. An order that is added to the box gets the same day. Switching to pick-up removes it.
+
+        This takes the orders back from the cellar: it clears `sentToCellarAt`, and their customer can change them again. An order with `packedAt` stays in the cellar until it is unpacked, because its parcel is already made up.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
 
@@ -12133,7 +12233,7 @@ paths:
       - 409 SHOP_NOT_OPEN
     post:
       description: |-
-        Schedules a release (flash sale), allocation or ballot, and reserves its stock. Any `missing` units are reserved as they arrive. A sale cannot offer goods.
+        Schedules a release (flash sale), allocation or ballot, and reserves its stock. Any `missing` units are reserved as they arrive. A sale cannot offer goods. A release or ballot cannot open, open a tier or stop taking entries during the shop's holiday (`SALE_DURING_HOLIDAY`, with `from` and `until`).
 
         - `tiers` open in sequence. Each targets a grade or group, and the last is open to all customers. A tier whose group does not exist admits no one. A tier can sell `quantity` units before the next opens.
         - `paymentWindow` applies to waitlist and allocation request orders. It is an ISO 8601 duration of up to `P30D`; the shop default is `PT24H`. A window of an hour or more that would end between 22:00 and 9:00 ends at 9:00.
@@ -12149,7 +12249,7 @@ paths:
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 409 `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
+        **Problem codes:** 409 `REQUEST_IN_PROGRESS`, `SALE_DURING_HOLIDAY`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: saleCreate
       parameters:
       - description: A unique key that makes the request safe to retry.
@@ -12187,6 +12287,7 @@ paths:
       - Sale
       x-problem-codes:
       - 409 REQUEST_IN_PROGRESS
+      - 409 SALE_DURING_HOLIDAY
       - 422 IDEMPOTENCY_KEY_REUSED
       x-roles:
       - ADMIN
@@ -12305,7 +12406,7 @@ paths:
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `NOT_ENOUGH_STOCK`, `OVER_ALLOCATED`, `SALE_IS_TARGET_RELEASE`, `TERMS_PROMISED`, `UNITS_PROMISED`, `WRONG_STATUS`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `NOT_ENOUGH_STOCK`, `OVER_ALLOCATED`, `SALE_DURING_HOLIDAY`, `SALE_IS_TARGET_RELEASE`, `TERMS_PROMISED`, `UNITS_PROMISED`, `WRONG_STATUS`.
       operationId: saleChange
       parameters:
       - description: The sale ID.
@@ -12347,6 +12448,7 @@ paths:
       - 404 SALE_NOT_FOUND
       - 409 NOT_ENOUGH_STOCK
       - 409 OVER_ALLOCATED
+      - 409 SALE_DURING_HOLIDAY
       - 409 SALE_IS_TARGET_RELEASE
       - 409 TERMS_PROMISED
       - 409 UNITS_PROMISED
@@ -13858,7 +13960,7 @@ paths:
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `NOT_ENOUGH_STOCK`, `WRONG_STATUS`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `NOT_ENOUGH_STOCK`, `SALE_DURING_HOLIDAY`, `WRONG_STATUS`.
       operationId: saleOpen
       parameters:
       - description: The sale ID.
@@ -13884,6 +13986,7 @@ paths:
       - 403 CONFLICT_OF_INTEREST
       - 404 SALE_NOT_FOUND
       - 409 NOT_ENOUGH_STOCK
+      - 409 SALE_DURING_HOLIDAY
       - 409 WRONG_STATUS
       x-roles:
       - ADMIN
@@ -19703,8 +19806,8 @@ components:
       - uploadedBy
     BillingAddress:
       type: object
-      description: "The billing address on an order's invoices. Tax and registration\
-        \ numbers are not validated, because no validator covers every valid format."
+      description: "The billing address on an order's invoices. The VAT number's format\
+        \ is checked, but no number is looked up in a register."
       properties:
         businessNumber:
           type: string
@@ -27665,7 +27768,7 @@ components:
           type: string
           format: date-time
           description: "When the order was packed or, before that, was put on a packing\
-            \ slip, exported or read with a `CELLAR` API key. From then on, the customer\
+            \ slip or packing list, or claimed by a warehouse. From then on, the customer\
             \ can neither cancel it nor change its address, but can withdraw."
         shipment:
           $ref: "#/components/schemas/ShipmentView"

@@ -168,6 +168,26 @@ test.each([
   expect(input(".primary").textContent).toContain(total);
 });
 
+const sentTo = (recipient: string, line1: string) => ({
+  id: line1,
+  address: { recipient, line1, country: "KR", postalCode: "63122", phone: "" },
+});
+
+test.each([
+  ["Kim Zoé", "1 Home-ro"],
+  ["ZOE M. KIM", "1 Home-ro"],
+  ["Kim Minsu", ""],
+])("after a gift, an earlier parcel to %s preselects the address '%s'", async (name, line1) => {
+  remember({ id: "kim", name: "Zoé Kim" } as User);
+  const addresses = [sentTo("Lee Jun", "2 Gift-ro"), sentTo(name, "1 Home-ro")];
+  pushedCheckouts.set("order", { ...checkout, saved: { fulfilmentType: "DELIVERY", addresses } });
+
+  await showWin();
+
+  expect(input("[name=line1]").value).toBe(line1);
+  expect(root.querySelector("option")!.textContent).toContain("Lee Jun");
+});
+
 test("a winner whose saved choices are unavailable has to choose", async () => {
   await showWin();
   await click(".age input");

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { looksMistyped } from "../../main/web/common/vatNumber";
+import { isMalformed, lacksPrefix } from "../../main/web/common/vatNumber";
 
 test.each([
   ["FR 40 303 265 045", "FR"],
@@ -13,14 +13,22 @@ test.each([
   ["123-45-67890", "KR"],
   ["", "FR"],
 ])("%s gets no warning in %s", (number, country) => {
-  expect(looksMistyped(number, country)).toBe(false);
+  expect([isMalformed(number, country), lacksPrefix(number, country)]).toEqual([false, false]);
 });
 
 test.each([
+  ["FR12", "FR"],
   ["FR4030326504", "FR"],
-  ["40303265045", "FR"],
   ["DE13669597", "KR"],
+  ["12345", "DE"],
+  ["none", "KR"],
+])("%s is rejected in %s", (number, country) => {
+  expect(isMalformed(number, country)).toBe(true);
+});
+
+test.each([
+  ["40303265045", "FR"],
   ["GR094259216", "GR"],
 ])("%s gets a warning in %s", (number, country) => {
-  expect(looksMistyped(number, country)).toBe(true);
+  expect([isMalformed(number, country), lacksPrefix(number, country)]).toEqual([false, true]);
 });

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import { delivery as text } from "../messages/later";
-import { countryName, placeIn } from "./address";
+import { countryName, isSameName, placeIn } from "./address";
 import { AddressSearch } from "./AddressSearch";
 import type { Api, Fulfilment } from "./api";
 import { apiPath } from "./apiPath";
@@ -22,9 +22,22 @@ const IMPORTED = "imported";
 /** The ids of removed addresses, which a checkout that was loaded earlier still lists. */
 const removed = new Set<string>();
 
-/** Returns the earlier addresses that a customer can choose. The first one is the default. */
-export const usableAddresses = (addresses: Api["RecentAddress"][] = [], countries: string[] = []) =>
+/** Returns the earlier addresses that a customer can choose, the newest first. */
+const usableAddresses = (addresses: Api["RecentAddress"][] = [], countries: string[] = []) =>
   addresses.filter(({ id, address }) => !removed.has(id) && countries.includes(address.country));
+
+/**
+ * Returns the address to preselect: the customer's own newest one. Wine must not go to the recipient
+ * of a gift again unless the customer chooses so.
+ */
+export const defaultAddress = (
+  addresses: Api["RecentAddress"][] | undefined,
+  countries: string[] | undefined,
+  customer = "",
+) =>
+  usableAddresses(addresses, countries).find(({ address }) =>
+    isSameName(address.recipient, customer),
+  );
 
 type Known = Pick<Fulfilment, "address" | "note">;
 
@@ -53,8 +66,8 @@ type Props = {
 };
 
 /**
- * The fields for an address and for the note to the courier. They start with the customer's last
- * address.
+ * The fields for an address and for the note to the courier. They start with the customer's own
+ * last address.
  */
 export function AddressFields(props: Props) {
   const {
@@ -94,7 +107,8 @@ export function AddressFields(props: Props) {
     ? [{ id: IMPORTED, address: { ...owner.importedAddress, recipient: owner.name } }]
     : [];
   const earlier = usableAddresses([...(addresses ?? []), ...imported], countries);
-  const chosen = choice ?? (present ? PRESENT : (earlier[0]?.id ?? NEW));
+  const chosen =
+    choice ?? (present ? PRESENT : (defaultAddress(earlier, countries, owner?.name)?.id ?? NEW));
   const used = earlier.find((it) => it.id === chosen);
   const removeAddress = async () => {
     if (chosen === IMPORTED) {

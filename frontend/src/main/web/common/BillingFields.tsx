@@ -1,11 +1,11 @@
-import { useId, useState } from "preact/hooks";
+import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { delivery, invoiceTexts as text } from "../messages/later";
 import { countryName, placeIn } from "./address";
 import type { BillingAddress } from "./api";
 import { Field } from "./Field";
 import { language } from "./language";
 import { shop } from "./shop";
-import { looksMistyped } from "./vatNumber";
+import { isMalformed, lacksPrefix } from "./vatNumber";
 
 /** ISO 3166-1. A bill may go to a country to which no wine is sent. */
 const COUNTRIES = `
@@ -28,6 +28,15 @@ export const billingLine = ({ company, name, postalCode = "", ...rest }: Billing
 export function BillingFields({ start }: { start: Partial<BillingAddress> | undefined }) {
   const [country, setCountry] = useState(start?.country ?? shop.country);
   const [vatNumber, setVatNumber] = useState(start?.vatNumber ?? "");
+  const [isTyping, setTyping] = useState(false);
+  const fault = isMalformed(vatNumber, country) ? text.vatNumberInvalid : "";
+  const advice = fault || (lacksPrefix(vatNumber, country) && text.vatNumberOdd);
+  const vatField = useRef<HTMLDivElement>(null);
+  // A checkout sends the address only after it has placed the order, so the form has to object.
+  useLayoutEffect(
+    () => vatField.current!.querySelector("input")!.setCustomValidity(fault),
+    [fault],
+  );
   const id = useId();
   const field = (name: keyof BillingAddress, autocomplete: string, maxLength: number) => ({
     name,
@@ -73,16 +82,18 @@ export function BillingFields({ start }: { start: Partial<BillingAddress> | unde
         <Field label={delivery.town} {...field("town", "address-level2", 100)} required />
       )}
       <Field label={text.businessNumber} {...field("businessNumber", "", 30)} />
-      <Field
-        label={text.vatNumber}
-        hint={text.vatNumberHint}
-        {...field("vatNumber", "", 30)}
-        spellcheck={false}
-        onBlur={({ currentTarget }) => setVatNumber(currentTarget.value)}
-      />
-      <div role="status">
-        {looksMistyped(vatNumber, country) && <p class="notice warning">{text.vatNumberOdd}</p>}
+      <div ref={vatField}>
+        <Field
+          label={text.vatNumber}
+          hint={text.vatNumberHint}
+          {...field("vatNumber", "", 30)}
+          spellcheck={false}
+          onInput={({ currentTarget }) => setVatNumber(currentTarget.value)}
+          onFocus={() => setTyping(!advice)}
+          onBlur={() => setTyping(false)}
+        />
       </div>
+      <div role="status">{advice && !isTyping && <p class="notice warning">{advice}</p>}</div>
     </>
   );
 }

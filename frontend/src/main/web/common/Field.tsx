@@ -1,5 +1,5 @@
 import type { InputHTMLAttributes, LooseInputHTMLAttributes } from "preact";
-import { useId } from "preact/hooks";
+import { useId, useRef } from "preact/hooks";
 
 type Props = Omit<LooseInputHTMLAttributes, "id"> & {
   label: string;
@@ -8,13 +8,21 @@ type Props = Omit<LooseInputHTMLAttributes, "id"> & {
   isInvalid?: boolean;
 };
 
-/** An input with its label and hint. */
+/**
+ * An input with its label and hint. It becomes a text area for a value that has line breaks, as one
+ * from an import or the API may, because an input would silently remove them.
+ */
 export function Field({ label, hint, isInvalid = false, ...input }: Props) {
   const id = useId();
+  const hasLines = useRef(false);
+  hasLines.current ||= [input.defaultValue, input.value].some(
+    (it) => typeof it === "string" && /[\r\n]/.test(it),
+  );
+  const Input = (hasLines.current ? "textarea" : "input") as "input";
   return (
     <div class="field">
       <label for={id}>{label}</label>
-      <input
+      <Input
         class="input"
         id={id}
         aria-invalid={isInvalid}
@@ -33,10 +41,12 @@ export function Field({ label, hint, isInvalid = false, ...input }: Props) {
 /** The values of a form. Name its fields where they are sent to the API as they are. */
 export type Fields<Name extends string = string> = Record<Name, string>;
 
+/** The present values of a form by field name. */
+export const fieldsIn = <Name extends string = string>(form: HTMLFormElement) =>
+  Object.fromEntries(new FormData(form)) as Fields<Name>;
+
 /** The values of a submitted form by field name. */
 export const fieldsOf = <Name extends string = string>(event: SubmitEvent) => {
   event.preventDefault();
-  return Object.fromEntries(new FormData(event.currentTarget as HTMLFormElement)) as Fields<
-    NoInfer<Name>
-  >;
+  return fieldsIn<NoInfer<Name>>(event.currentTarget as HTMLFormElement);
 };

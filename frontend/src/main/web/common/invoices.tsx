@@ -1,9 +1,10 @@
 import { invoiceTexts as text } from "../messages/later";
+import { isSameName } from "./address";
 import type { BillingAddress, Invoice, Order } from "./api";
 import { apiPath } from "./apiPath";
 import { Failure } from "./Failure";
 import { saveFile } from "./saveFile";
-import { call, getFile } from "./session";
+import { call, fetchFile } from "./session";
 import { useAction } from "./useAction";
 
 const PDF = "application/pdf";
@@ -15,8 +16,9 @@ export const saveBillingAddress = ({ id }: Pick<Order, "id">, body: BillingAddre
   call("PUT", apiPath("/api/orders/{id}/billing-address", { id }), { body });
 
 /** The address that an order's invoice has unless a billing address is given. */
-export function deliveryAsBilling({ fulfilment }: Order): Partial<BillingAddress> | undefined {
-  return fulfilment?.address && { ...fulfilment.address, name: fulfilment.address.recipient };
+export function defaultBilling({ fulfilment }: Order, name = ""): Partial<BillingAddress> {
+  const address = fulfilment?.address;
+  return { ...(address && isSameName(address.recipient, name) && address), name };
 }
 
 /** The name of a document, as a button that saves its PDF. */
@@ -24,7 +26,11 @@ export function InvoiceFile({ of: { id, kind, number, erased } }: { of: Invoice 
   const { isBusy, problem, run } = useAction();
   const name = text.kinds[kind]({ number });
   const save = async () =>
-    saveFile(`${number}.pdf`, PDF, await getFile(apiPath("/api/invoices/{id}/pdf", { id }), PDF));
+    saveFile(
+      `${number}.pdf`,
+      PDF,
+      await fetchFile("GET", apiPath("/api/invoices/{id}/pdf", { id }), PDF),
+    );
   if (erased) return <>{name}</>;
   return (
     <>

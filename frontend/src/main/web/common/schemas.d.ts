@@ -376,6 +376,9 @@ export interface paths {
     "/api/orders/changes": {
         get: operations["changedOrderChanges"];
     };
+    "/api/orders/packing-list": {
+        post: operations["fulfilmentCreatePackingList"];
+    };
     "/api/orders/pending": {
         get: operations["orderDiagnosticsPending"];
     };
@@ -403,6 +406,9 @@ export interface paths {
     };
     "/api/orders/{id}/cancellation": {
         post: operations["cancellationCancel"];
+    };
+    "/api/orders/{id}/cellar-claim": {
+        post: operations["fulfilmentClaim"];
     };
     "/api/orders/{id}/checkout": {
         get: operations["orderFindCheckout"];
@@ -7280,6 +7286,23 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    fulfilmentCreatePackingList: {
+        parameters: {
+            query?: {
+                q?: string | null;
+                from?: string | null;
+                until?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     orderDiagnosticsPending: {
         responses: {
             200: {
@@ -7444,6 +7467,21 @@ export interface operations {
         };
         responses: {
             202: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    fulfilmentClaim: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
                 content: {
                     "application/json": components["schemas"]["OrderView"];
                 };

@@ -17,6 +17,8 @@ export type Problem = Omit<Api["Problem"], "errors"> & {
   /** The name of a bank statement's unsupported format, such as `MT940`. */
   fileFormat?: string;
   orderId?: string;
+  /** The sales that conflict with a holiday. */
+  sales?: { id: string; name: string }[];
   /** The address of a login link that has no account yet. */
   email?: string;
   /** What recording a bank transfer would do, which staff have to accept first. */
@@ -283,8 +285,8 @@ export const get = <P extends PathFor<"GET">>(
 export const getText = (path: PathFor<"GET">) => requestText("GET", path, {});
 
 /** Fetches a file as bytes. Reading it as text would drop the byte order mark that Excel needs. */
-export const getFile = (path: PathFor<"GET">, type: string) =>
-  requestFile("GET", path, {
+export const fetchFile = <M extends "GET" | "POST">(method: M, path: PathFor<M>, type: string) =>
+  requestFile(method, path, {
     headers: { Accept: type, "Accept-Language": document.documentElement.lang },
   });
 

@@ -3,7 +3,7 @@ import { useEffect, useId, useRef, useState } from "preact/hooks";
 import type { ChangeProps } from "../common/Change";
 import { DialogFields } from "../common/DialogFields";
 import { Failure } from "../common/Failure";
-import { fieldsOf, type Fields } from "../common/Field";
+import { fieldsIn, fieldsOf, type Fields } from "../common/Field";
 import { useAction } from "../common/useAction";
 import { clearOutcome, showOutcome } from "./Outcome";
 import { text } from "./text";
@@ -53,7 +53,8 @@ export function DialogButton({ title, isMain, isWide, onOpen, children }: Dialog
 
 type Props<Name extends string, Result> = DialogProps &
   Omit<ChangeProps<Name>, "action" | "successMessage"> & {
-    action: (fields: Fields<Name>) => Promise<Result>;
+    /** @param before the values that the form had before the user edited it */
+    action: (fields: Fields<Name>, before: Fields<Name>) => Promise<Result>;
     /** The confirmation that the page shows afterwards. */
     successMessage?: string | ((result: Result) => string);
   };
@@ -65,16 +66,25 @@ export function Action<Name extends string = string, Result = unknown>({
   isDangerous,
   isCumulative,
   action,
+  onOpen,
   children,
   ...dialog
 }: Props<Name, Result>) {
   const { isBusy, problem, run } = useAction();
+  const element = useRef<HTMLFormElement>(null);
+  const before = useRef<Fields<Name> | undefined>(undefined);
+  const hasUnsavedInput = useRef(false);
+  const open = () => {
+    if (!hasUnsavedInput.current) before.current = fieldsIn(element.current!);
+    onOpen?.();
+  };
   const submit = (event: SubmitEvent) => {
     const form = event.currentTarget as HTMLFormElement;
     const fields = fieldsOf<Name>(event);
     event.submitter?.focus();
     void run(async () => {
-      const result = await action(fields);
+      const result = await action(fields, before.current ?? fields);
+      hasUnsavedInput.current = false;
       if (isCumulative) form.reset();
       form.closest("dialog")?.close();
       if (successMessage)
@@ -82,8 +92,13 @@ export function Action<Name extends string = string, Result = unknown>({
     });
   };
   return (
-    <DialogButton {...dialog}>
-      <form class="stack" onSubmit={submit}>
+    <DialogButton {...dialog} onOpen={open}>
+      <form
+        class="stack"
+        ref={element}
+        onInput={() => (hasUnsavedInput.current = true)}
+        onSubmit={submit}
+      >
         <DialogFields isBusy={isBusy}>{children}</DialogFields>
         <Failure of={problem} />
         <button class={isDangerous ? "button danger" : "button primary"} aria-disabled={isBusy}>

@@ -77,18 +77,18 @@ const Close = ({ of: { id, code, closedAt }, update }: RowProps) =>
     </ConfirmButton>
   );
 
-const limitsIn = (fields: Fields) => ({
+const limitsIn = (fields: Fields, saved?: DiscountCode) => ({
   minimumSubtotal: amountOf(fields["minimumSubtotal"]!),
   usesPerCustomer: Number(fields["usesPerCustomer"]) || undefined,
   usesMax: Number(fields["usesMax"]) || undefined,
-  ...validityIn(fields),
+  ...validityIn(fields, saved),
 });
 
 const Edit = ({ of: saved, update }: RowProps) => (
   <EditAction
     action={async (fields) => {
       const path = apiPath("/api/discount-codes/{id}/limits", { id: saved.id });
-      update(await call("PUT", path, { body: limitsIn(fields) }));
+      update(await call("PUT", path, { body: limitsIn(fields, saved) }));
     }}
   >
     <p>{text.discountCodes.editDetail({ code: saved.code })}</p>

@@ -21,14 +21,14 @@ type Rule = Api["DiscountRuleView"];
 
 const words = text.discountRules;
 
-function ruleIn(fields: Fields) {
+function ruleIn(fields: Fields, saved?: Rule) {
   return {
     name: textOf(fields, "name")!,
     percent: Number(fields["percent"]),
     minimumBottles: Number(fields["minimumBottles"]),
     wines: wineSelectionIn(fields),
     groupId: fields["groupId"] || undefined,
-    ...validityIn(fields),
+    ...validityIn(fields, saved),
   };
 }
 
@@ -88,7 +88,7 @@ function RuleActions({ rule, groups, update }: ActionsProps) {
   return (
     <div class="actions">
       <EditAction
-        action={async (fields) => update(await call("PUT", path, { body: ruleIn(fields) }))}
+        action={async (fields) => update(await call("PUT", path, { body: ruleIn(fields, rule) }))}
       >
         <RuleFields saved={rule} groups={groups} />
       </EditAction>

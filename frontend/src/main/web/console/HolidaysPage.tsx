@@ -1,19 +1,18 @@
 import type { Api } from "../common/api";
-import { apiPath } from "../common/apiPath";
 import { now } from "../common/clock";
 import { Failure } from "../common/Failure";
 import { Field, fieldsOf } from "../common/Field";
 import { deadline } from "../common/format";
 import { holidays } from "../common/holiday";
-import { language, languages, localized, type ByLanguage } from "../common/language";
+import { language, localized, type ByLanguage } from "../common/language";
 import { call } from "../common/session";
 import { useAction } from "../common/useAction";
-import { useLoaded } from "../common/useLoaded";
 import { Board } from "./Board";
 import { languageName } from "./languageName";
+import paths from "./paths.json";
 import { Section } from "./Section";
 import { text } from "./text";
-import { textOf } from "./textOf";
+import { languagesIn, textOf } from "./textOf";
 import { instantOf, minuteOf } from "./timeInput";
 import { useDraft } from "./useDraft";
 
@@ -47,7 +46,6 @@ export function HolidaysPage() {
         {holiday && (
           <>
             <p class="notice">{localized(holiday.message)}</p>
-            <Releases during={holiday} />
             <div class="row">
               <button class="button primary" aria-disabled={isBusy} onClick={() => void run(open)}>
                 {closed ? text.openShop : text.noHolidaysAfterAll}
@@ -69,13 +67,18 @@ function HolidaysForm({ saved }: { saved: Holiday | undefined }) {
   const { isBusy, problem, run } = useAction();
   const today = dayOf(now());
   const message: ByLanguage = holiday?.message ?? {};
+  const days = holiday && {
+    first: dayOf(Date.parse(holiday.from)),
+    last: dayOf(Date.parse(holiday.until) - 1),
+  };
   const submit = (event: SubmitEvent) => {
     const fields = fieldsOf<"first" | "last">(event);
     const { first, last } = fields;
     const dayAfter = new Date(Date.parse(last) + DAY).toISOString().slice(0, 10);
+    // The API also takes times of day, which an unchanged day keeps.
     const body = {
-      from: instantOf(`${first}T00:00`),
-      until: instantOf(`${dayAfter}T00:00`),
+      from: holiday && first === days?.first ? holiday.from : instantOf(`${first}T00:00`),
+      until: holiday && last === days?.last ? holiday.until : instantOf(`${dayAfter}T00:00`),
       message: textOf(fields, "message") ?? {},
     };
     void run(() =>
@@ -94,7 +97,7 @@ function HolidaysForm({ saved }: { saved: Holiday | undefined }) {
           type="date"
           name="first"
           label={text.firstDayClosed}
-          defaultValue={holiday ? dayOf(Date.parse(holiday.from)) : today}
+          defaultValue={days?.first ?? today}
           required
         />
         <Field
@@ -102,11 +105,11 @@ function HolidaysForm({ saved }: { saved: Holiday | undefined }) {
           name="last"
           label={text.lastDayClosed}
           min={today}
-          defaultValue={holiday && dayOf(Date.parse(holiday.until) - 1)}
+          defaultValue={days?.last}
           required
         />
       </div>
-      {languages.map((it) => (
+      {languagesIn(message).map((it) => (
         <Field
           name={`message.${it}`}
           label={text.whyClosed({ name: languageName(it) })}
@@ -119,6 +122,17 @@ function HolidaysForm({ saved }: { saved: Holiday | undefined }) {
         <p class="notice danger" role="alert">
           {text.invalidHolidays}
         </p>
+      ) : problem?.sales ? (
+        <div class="notice danger" role="alert">
+          <p>{text.releasesInHolidays}</p>
+          <ul>
+            {problem.sales.map(({ id, name }) => (
+              <li key={id}>
+                <a href={`${paths.sales}/${id}`}>{name}</a>
+              </li>
+            ))}
+          </ul>
+        </div>
       ) : (
         <Failure of={problem} />
       )}
@@ -129,19 +143,4 @@ function HolidaysForm({ saved }: { saved: Holiday | undefined }) {
       </div>
     </form>
   );
-}
-
-/**
- * Names the releases that fall into the holidays. They keep their times, but take no entries while
- * the shop is closed.
- */
-function Releases({ during: { from, until } }: { during: Holiday }) {
-  const all = useLoaded(apiPath("/api/sales", { size: 100 })).data?.content ?? [];
-  const names = all
-    .filter(({ status }) => status !== "CLOSED")
-    .filter((it) => Date.parse(it.startsAt) < Date.parse(until))
-    .filter((it) => Date.parse(it.endsAt) > Date.parse(from))
-    .map(({ name }) => name);
-  if (names.length === 0) return null;
-  return <p class="notice warning">{text.releasesInHolidays({ names: names.join(", ") })}</p>;
 }

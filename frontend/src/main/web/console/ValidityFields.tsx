@@ -1,12 +1,14 @@
 import { useState } from "preact/hooks";
 import { Field, type Fields } from "../common/Field";
 import { text } from "./text";
-import { instantOf, minuteOf } from "./timeInput";
+import { instantOr, minuteOf } from "./timeInput";
+
+type Validity = { validFrom?: string; validUntil?: string };
 
 /** Reads the values of [ValidityFields]. */
-export const validityIn = ({ validFrom, validUntil }: Fields) => ({
-  validFrom: validFrom ? instantOf(validFrom) : undefined,
-  validUntil: validUntil ? instantOf(validUntil) : undefined,
+export const validityIn = ({ validFrom, validUntil }: Fields, saved?: Validity) => ({
+  validFrom: validFrom ? instantOr(saved?.validFrom, validFrom) : undefined,
+  validUntil: validUntil ? instantOr(saved?.validUntil, validUntil) : undefined,
 });
 
 const minuteAfter = (input: string) =>

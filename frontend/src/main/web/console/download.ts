@@ -1,6 +1,6 @@
 import type { PathFor } from "../common/apiPath";
 import { saveFile } from "../common/saveFile";
-import { getFile } from "../common/session";
+import { fetchFile } from "../common/session";
 
 const TYPES = {
   csv: "text/csv",
@@ -9,8 +9,17 @@ const TYPES = {
   zip: "application/zip",
 };
 
+type FileName = `${string}.${keyof typeof TYPES}`;
+
 /** Saves a response of the API as a file. The extension of `name` chooses the format. */
-export async function download(path: PathFor<"GET">, name: `${string}.${keyof typeof TYPES}`) {
+export const download = (path: PathFor<"GET">, name: FileName) => downloadBy("GET", path, name);
+
+/** Like `download`, with a choice of method. A file whose creation changes something takes a POST. */
+export async function downloadBy<M extends "GET" | "POST">(
+  method: M,
+  path: PathFor<M>,
+  name: FileName,
+) {
   const type = TYPES[name.split(".").at(-1) as keyof typeof TYPES];
-  saveFile(name, type, await getFile(path, type));
+  saveFile(name, type, await fetchFile(method, path, type));
 }

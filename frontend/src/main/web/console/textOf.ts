@@ -1,11 +1,20 @@
 import { type ByLanguage, languages, type Language } from "../common/language";
+import { knownLanguages } from "./languageName";
 
-/** Makes a value for each of the shop's languages, and for the two fields that the API requires. */
-export const byLanguage = <T>(valueIn: (it: Language) => T) =>
+/**
+ * Returns the languages for which a form has fields: those of the shop, and any other in which one of
+ * its texts is written. Saving would otherwise delete the texts of a language that is switched off.
+ */
+export const languagesIn = (...texts: (ByLanguage | undefined)[]) => [
+  ...new Set([...languages, ...knownLanguages.filter((it) => texts.some((text) => text?.[it]))]),
+];
+
+/** Makes a value for each of these languages, and for the two fields that the API requires. */
+export const byLanguage = <T>(valueIn: (it: Language) => T, among = languages) =>
   ({
     ko: valueIn("ko"),
     en: valueIn("en"),
-    ...Object.fromEntries(languages.map((it) => [it, valueIn(it)])),
+    ...Object.fromEntries(among.map((it) => [it, valueIn(it)])),
   }) as Record<Language, T>;
 
 /**
@@ -13,7 +22,7 @@ export const byLanguage = <T>(valueIn: (it: Language) => T) =>
  * empty field is left out, and falls back when it is read.
  */
 export function textOf(fields: Record<string, string>, name: string): ByLanguage | undefined {
-  const texts = languages
+  const texts = knownLanguages
     .map((it) => [it, fields[`${name}.${it}`]?.trim()])
     .filter(([, text]) => text);
   return texts.length > 0 ? Object.fromEntries(texts) : undefined;

@@ -16,6 +16,10 @@ export function instantOf(input: string): string {
   return new Date(Math.min(...readings.map((it) => it.toMillis()))).toISOString();
 }
 
+/** Like `instantOf`, but keeps an unchanged time. The field has no seconds, so it would move. */
+export const instantOr = (stored: string | undefined, input: string) =>
+  stored && minuteOf(stored) === input ? stored : instantOf(input);
+
 /** Returns the same time of day, some days after a typed time. */
 export const daysAfter = (input: string, days: number) =>
   new Date(Date.parse(`${input}Z`) + days * 86_400_000).toISOString().slice(0, 16);

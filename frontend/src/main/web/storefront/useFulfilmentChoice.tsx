@@ -1,7 +1,7 @@
 import type { ComponentChildren, Ref } from "preact";
 import { useState } from "preact/hooks";
 import { placeIn } from "../common/address";
-import { usableAddresses } from "../common/AddressFields";
+import { defaultAddress } from "../common/AddressFields";
 import type { Address, Api, Fulfilment, OrderCheckout, Store } from "../common/api";
 import { money } from "../common/format";
 import { localized } from "../common/language";
@@ -68,7 +68,11 @@ export function useFulfilmentChoice(
     onChange: () => choose(value),
   });
   const store = stores?.find(({ id }) => id === place);
-  const [lastAddress] = usableAddresses(saved?.addresses, start?.addressRules?.countries);
+  const lastAddress = defaultAddress(
+    saved?.addresses,
+    start?.addressRules?.countries,
+    user.get()?.name,
+  );
   const isKnown = !entered && !!place && place === last && !!(store ?? lastAddress);
   const summary =
     isKnown &&

@@ -25,10 +25,14 @@ export function LeftoverChoice({ of: allocation }: { of?: AllocationItem }) {
   );
   const chosen = allocation?.leftover.targetReleaseId ?? allocation?.leftover.to ?? "STAFF";
   const words = text.allocation;
+  // The saved release is always an option, or saving would choose the first one in its place.
+  const target = allocation?.leftover.targetReleaseId;
+  const isUnlisted = target && !releases.some(({ id }) => id === target);
   const options = [
     ["STAFF", words.destinations.STAFF],
     ["SALE", words.destinations.SALE],
     ...releases.map(({ id, name }) => [id, `${words.destinations.RELEASE}${text.colon} ${name}`]),
+    ...(isUnlisted ? [[target, words.destinations.RELEASE]] : []),
   ];
   return (
     <div class="field">

@@ -4,7 +4,7 @@ import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { day, time } from "../../common/format";
-import { language, languages, type ByLanguage, type Language } from "../../common/language";
+import { language, type ByLanguage, type Language } from "../../common/language";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { titleOf } from "../../common/wineTexts";
@@ -13,11 +13,13 @@ import { languageName } from "../languageName";
 import { WineChoice } from "../stock/WineChoice";
 import { text } from "../text";
 import { TextArea } from "../../common/TextArea";
-import { byLanguage } from "../textOf";
+import { byLanguage, languagesIn } from "../textOf";
 import { SUBJECT_MAX } from "./proposal";
 
 const WINES_MAX = 6;
-const OTHER_LANGUAGES = languages.filter((it) => it !== language);
+
+const otherLanguagesOf = ({ subject, message }: Props["draft"]) =>
+  languagesIn(subject, message).filter((it) => it !== language);
 
 /** The value of the choice "Some wines". Each choice but this and the next is the id of a sale. */
 const WINES = "wines";
@@ -49,7 +51,8 @@ export function DraftForm({ draft, button, isMain = true, save, onEdit }: Props)
 
   const submit = (event: SubmitEvent) => {
     const fields = fieldsOf(event);
-    const textOf = (name: string) => byLanguage((it) => fields[`${name}-${it}`]!);
+    const textOf = (name: string) =>
+      byLanguage((it) => fields[`${name}-${it}`]!, [language, ...otherLanguagesOf(draft)]);
     // The wine that is selected in the list is included even if staff did not press the button that
     // adds it.
     const productIds = [...new Set([...wines, fields["productId"] ?? ""])].filter(Boolean);
@@ -68,7 +71,7 @@ export function DraftForm({ draft, button, isMain = true, save, onEdit }: Props)
       <SaleChoice chosen={about} choose={setAbout} />
       {about === WINES && <Wines chosen={wines} choose={chooseWines} />}
       <Texts draft={draft} in={language} />
-      {OTHER_LANGUAGES.map((it) => (
+      {otherLanguagesOf(draft).map((it) => (
         <details key={it} open={!!(draft.subject?.[it] || draft.message?.[it])}>
           <summary>{words.translate({ name: languageName(it) })}</summary>
           <div class="stack">
@@ -90,7 +93,8 @@ export function DraftForm({ draft, button, isMain = true, save, onEdit }: Props)
 
 function Texts({ draft, in: it }: { draft: Props["draft"]; in: Language }) {
   const words = text.announcement;
-  const isRequired = it === language && !OTHER_LANGUAGES.some((other) => draft.subject?.[other]);
+  const isRequired =
+    it === language && !otherLanguagesOf(draft).some((other) => draft.subject?.[other]);
   return (
     <>
       <Field

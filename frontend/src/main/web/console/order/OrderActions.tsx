@@ -16,7 +16,7 @@ import { has, mayCall } from "../staff";
 import { useIsInquiry } from "./Disputes";
 import { text } from "../text";
 import { TextArea } from "../../common/TextArea";
-import { instantOf, minuteOf } from "../timeInput";
+import { instantOr, minuteOf } from "../timeInput";
 import { CarrierField } from "./CarrierField";
 import { DeliveryDateField } from "./DeliveryDateField";
 import { PhoneOrderPaymentMethod } from "./PhoneOrderPaymentMethod";
@@ -64,7 +64,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
     call("POST", apiPath("/api/orders/{id}/clearance", { id: order.id })).then(reload);
   const giveMoreTime = async ({ until }: Record<string, string>) => {
     await call("PUT", apiPath("/api/orders/{id}/deadline", { id: order.id }), {
-      body: { until: instantOf(until!) },
+      body: { until: instantOr(dueAt, until!) },
     });
     await reload();
   };

@@ -11,7 +11,7 @@ import { SearchForm, Select } from "../../common/SearchForm";
 import { call, get, RejectedError, type Problem } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
-import { download } from "../download";
+import { download, downloadBy } from "../download";
 import { allOrders, benchOf, isReadyToFulfil } from "../packing/orders";
 import { Steps } from "../packing/Steps";
 import { Rows, type Column } from "../Rows";
@@ -48,12 +48,13 @@ export function PackingPage() {
   const keyOf = ({ id, boxId }: Order) => (boxId ? (firstOfBox[boxId] ??= id) : id);
   const postponed = query.get("status") === POSTPONED;
   const status = ((!postponed && query.get("status")) || "PREPARING") as OrderStatus;
+  const filter = useOrderSearch();
   const search = {
     scope: "all",
     status,
     ...(status === "PREPARING" && { postponed }),
     ...(status === "SHIPPING" && { refunded: false }),
-    ...useOrderSearch(),
+    ...filter,
   } as const;
   const isPickupOnly = useLoaded("/api/fulfilment").data?.delivery === false;
   const canShip =
@@ -61,6 +62,12 @@ export function PackingPage() {
     !postponed &&
     mayCall("POST /api/orders/{id}/shipment") &&
     !isPickupOnly;
+  const isPackingList =
+    status === "PREPARING" && !postponed && mayCall("POST /api/orders/packing-list");
+  const saveList = () =>
+    isPackingList
+      ? downloadBy("POST", apiPath("/api/orders/packing-list", filter), "packing-list.xlsx")
+      : download(apiPath("/api/orders", search), "orders.xlsx");
   const stores = useLoaded(apiPath("/api/stores", { all: true })).data;
   const parcels = Object.entries(numbers)
     .map(([id, input]) => [id, input.filter((number) => number.trim())] as const)
@@ -210,14 +217,8 @@ export function PackingPage() {
                 <p>{text.packDetail}</p>
               </ConfirmButton>
             )}
-            <button
-              class="button"
-              type="button"
-              onClick={() =>
-                void run(() => download(apiPath("/api/orders", search), "orders.xlsx"))
-              }
-            >
-              {text.packingList}
+            <button class="button" type="button" onClick={() => void run(saveList)}>
+              {isPackingList ? text.packingList : text.listFile}
             </button>
           </>
         }

@@ -28,7 +28,9 @@ export function Postpone({ order, reload }: { order: Order; reload: () => Promis
   return (
     <Action title={words.title} button={words.save} successMessage={text.saved} action={save}>
       <p>{words.detail}</p>
-      {order.sentToCellarAt && <p class="notice warning">{words.inCellar}</p>}
+      {order.sentToCellarAt && (
+        <p class="notice warning">{order.packedAt ? words.staysPacked : words.inCellar}</p>
+      )}
       <Field
         name="shipNotBefore"
         type="date"

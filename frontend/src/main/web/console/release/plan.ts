@@ -2,7 +2,7 @@ import type { Api, Sale } from "../../common/api";
 import { itemsOf } from "../../common/sales";
 import type { SaleItem } from "../api";
 import { amountOf, amountInput } from "../MoneyField";
-import { daysAfter, eveningIn, instantOf, minuteOf } from "../timeInput";
+import { daysAfter, eveningIn, instantOr, minuteOf } from "../timeInput";
 
 type Kind = "RELEASE" | "ALLOCATION" | "BALLOT";
 
@@ -64,10 +64,6 @@ export function planValuesOf(sale?: Sale) {
     reviewed: !!safeguards.reviewed,
   };
 }
-
-/** The form's times have no seconds, so an unchanged time would move if it were read again. */
-const instantOr = (stored: string | undefined, formValues: string) =>
-  stored && minuteOf(stored) === formValues ? stored : instantOf(formValues);
 
 /**
  * Converts the form's values to those of the API.

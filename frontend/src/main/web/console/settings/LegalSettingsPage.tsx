@@ -1,4 +1,5 @@
 import type { Api } from "../../common/api";
+import { languages, type ByLanguage } from "../../common/language";
 import { useLoaded } from "../../common/useLoaded";
 import { text } from "../text";
 import bounds from "./bounds.json";
@@ -52,6 +53,9 @@ function Wording({ kind, published }: Props) {
   const served = useLoaded(published ? undefined : `/api/shop/${kind}`).data;
   const inForce = published ?? served;
   if (!inForce) return null;
+  const wording: ByLanguage = inForce.text;
+  // The template comes in all languages, and those that the shop does not offer stay unpublished.
+  const offered = Object.fromEntries(languages.map((it) => [it, wording[it]]));
   return (
     <>
       {inForce.version === "template" ? (
@@ -66,7 +70,7 @@ function Wording({ kind, published }: Props) {
       <AllLanguages
         name="text"
         label={words.wording}
-        value={inForce.text}
+        value={published ? wording : offered}
         rows={14}
         maxLength={Math.min(bounds.TERMS.ko.max, bounds.TERMS.en.max)}
         isRequired

@@ -1,10 +1,10 @@
 import type { Api } from "../../common/api";
 import type { Fields } from "../../common/Field";
-import { languages, type ByLanguage } from "../../common/language";
+import { type ByLanguage } from "../../common/language";
 import { languageName } from "../languageName";
 import { PictureField } from "../PictureField";
 import { text } from "../text";
-import { textOf } from "../textOf";
+import { languagesIn, textOf } from "../textOf";
 import { AllLanguages } from "./controls";
 import type { View } from "./values";
 
@@ -40,7 +40,7 @@ export const NoticeFields = ({ required, saved }: Props) => (
             <AllLanguages name={kind} label={words.text} value={content} rows={3} />
           ) : (
             <div class="side-by-side">
-              {languages.map((it) => (
+              {languagesIn(content).map((it) => (
                 <PictureField
                   name={`${kind}.${it}`}
                   label={`${words.artwork} (${languageName(it)})`}

@@ -33,10 +33,7 @@ export const OrderSettingsPage = () => (
         >
           {({ vat }) => (
             <>
-              <SettingField
-                {...settingsIn("VAT", { percent: 0, ...vat })("percent")}
-                hint={words.vatHint}
-              />
+              <SettingField {...settingsIn("VAT", vat)("percent")} hint={words.vatHint} />
               <VatChanges name="changes" saved={vat.changes} />
             </>
           )}

@@ -195,10 +195,11 @@ export function SaleMethodFields({ of = [], onChoose }: SaleProps) {
         />
         <span>{words.asInShop}</span>
       </label>
+      {/* A sale keeps a method that the shop has switched off meanwhile. */}
       {own && (
         <MethodChoice
-          among={among}
-          chosen={own.filter(({ method }) => among.includes(method))}
+          among={[...new Set([...among, ...of.map(({ method }) => method)])]}
+          chosen={own}
           onChoose={choose}
         />
       )}

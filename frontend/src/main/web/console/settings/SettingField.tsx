@@ -80,6 +80,7 @@ export function SettingField(props: Props) {
 export function settingsInForm(section: SectionName, form: HTMLFormElement) {
   const entries = Object.entries(boundsOf(section)).flatMap(([name, { kind }]) => {
     const input = form.elements.namedItem(name);
+    if (input instanceof HTMLTextAreaElement) return [[name, input.value] as const];
     return input instanceof HTMLInputElement && kind !== "list"
       ? [[name, valueIn(input, kind)] as const]
       : [];

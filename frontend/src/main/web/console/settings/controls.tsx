@@ -2,9 +2,10 @@ import type { ComponentChildren, SelectHTMLAttributes } from "preact";
 import { useId, useState } from "preact/hooks";
 import { countryName } from "../../common/address";
 import { Field } from "../../common/Field";
-import { language, languages, type ByLanguage } from "../../common/language";
+import { language, type ByLanguage } from "../../common/language";
 import { languageName } from "../languageName";
 import { text } from "../text";
+import { languagesIn } from "../textOf";
 import { TextArea } from "../../common/TextArea";
 import bounds from "./bounds.json";
 
@@ -133,6 +134,7 @@ export function AllLanguages(props: TextProps) {
     maxLength = bounds.ShortText.en.max,
     isRequired = false,
   } = props;
+  const languages = languagesIn(value);
   // The text may have been written in another language than the reader's.
   const requiredIn = !value || value[language] ? language : languages.find((it) => value[it]);
   return (

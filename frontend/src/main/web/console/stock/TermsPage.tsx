@@ -16,7 +16,7 @@ import paths from "../paths.json";
 import { Rows } from "../Rows";
 import { Section } from "../Section";
 import { text } from "../text";
-import { byLanguage } from "../textOf";
+import { byLanguage, languagesIn } from "../textOf";
 import { namesIn } from "./WineFields";
 
 type OwnTerm = Api["OwnTerm"];
@@ -173,11 +173,13 @@ function TermForm({ draft, takesFocus, changed }: { draft: Draft; takesFocus: bo
     const { others = "", under = "" } = fields;
     const names: Api["Term"] = byLanguage(
       (it) => fields[it] ?? (draft as ByLanguage)[it] ?? fields["en"]!,
+      languagesIn(draft),
     );
     const body = {
       kind,
       ...names,
-      others: namesIn(others),
+      // A stored spelling may contain a comma itself.
+      others: draft.others?.join(", ") === others ? draft.others : namesIn(others),
       ...(under.trim() && { under }),
     };
     void run(async () => {

@@ -1,6 +1,6 @@
 import { useId, useState } from "preact/hooks";
 import type { Api, Term, Wine, WineType } from "../../common/api";
-import { Field } from "../../common/Field";
+import { Field, type Fields } from "../../common/Field";
 import {
   fieldIn,
   language,
@@ -70,6 +70,19 @@ export function changesOf(form: Record<string, string>): Api["ProductChange"] {
     }),
   );
   return { ...changes, ...(scores && { scores }), ...(facts && { facts }) };
+}
+
+/**
+ * Returns only what the user has changed. The other values stay exactly as they are stored, even if
+ * a colleague or an import has changed them since the page was loaded.
+ */
+export function editsOf(form: Fields, before: Fields): Api["ProductChange"] {
+  const unedited: Record<string, unknown> = changesOf(before);
+  return Object.fromEntries(
+    Object.entries(changesOf(form)).filter(
+      ([name, value]) => JSON.stringify(value) !== JSON.stringify(unedited[name]),
+    ),
+  );
 }
 
 /** The names in a field that has commas between them. */
@@ -220,13 +233,13 @@ export function WineFields({ wine, terms, isNew = false }: Props) {
               />
             </>
           )}
-          <Field
+          <Note
             name="description"
             label={text.description}
             defaultValue={wine?.description ?? ""}
           />
           {translated("description", text.description).map((field) => (
-            <Field key={field.name} {...field} />
+            <Note key={field.name} {...field} />
           ))}
           <Field name="sku" label={text.sku} maxLength={60} defaultValue={wine?.sku ?? ""} />
           <div>

@@ -22,7 +22,7 @@ import { Since } from "../Since";
 import { may, mayCall } from "../staff";
 import { text } from "../text";
 import { Replenishments } from "./StockPage";
-import { Amount, changesOf, WineFields } from "./WineFields";
+import { Amount, editsOf, WineFields } from "./WineFields";
 import { WinePhoto } from "./WinePhoto";
 import { WineStatus } from "./WineStatus";
 import { termsOf, titleOf } from "../../common/wineTexts";
@@ -57,8 +57,8 @@ export function WinePage({ id }: { id: string }) {
         isWide
         button={text.save}
         successMessage={text.saved}
-        action={async (fields) => {
-          await call("PATCH", path, { body: changesOf(fields) });
+        action={async (fields, before) => {
+          await call("PATCH", path, { body: editsOf(fields, before) });
           await wine.reload();
         }}
       >

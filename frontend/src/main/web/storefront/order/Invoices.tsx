@@ -7,11 +7,12 @@ import { Change, Summary } from "../../common/Change";
 import { Failure } from "../../common/Failure";
 import { date, money } from "../../common/format";
 import {
-  deliveryAsBilling,
+  defaultBilling,
   InvoiceFile,
   saveBillingAddress,
   signedTotal,
 } from "../../common/invoices";
+import { user } from "../../common/user";
 import { useLoaded } from "../../common/useLoaded";
 
 /**
@@ -68,7 +69,9 @@ function Unfolded({ order }: { order: Order }) {
         >
           {isIssued && <p class="soft">{text.reissue}</p>}
           <BillingFields
-            start={billingAddress ?? latest.data?.address ?? deliveryAsBilling(order)}
+            start={
+              billingAddress ?? latest.data?.address ?? defaultBilling(order, user.get()?.name)
+            }
           />
         </Change>
       ) : (

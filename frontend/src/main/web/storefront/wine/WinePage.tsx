@@ -75,7 +75,7 @@ export function WinePage({ id }: { id: string }) {
           )}
           {release && <ReleaseBox release={release} wine={wine} />}
           <Variants of={wine} />
-          {descriptionOf(wine) && <p>{descriptionOf(wine)}</p>}
+          {descriptionOf(wine) && <p class="description">{descriptionOf(wine)}</p>}
           {wine.photos[1] && <Gallery of={wine} />}
           <Facts of={wine} />
           {wine.available > 0 && <BuyerRights />}

@@ -74,7 +74,7 @@ abstract class BrowserTest {
 
     /// Logs the browser in as a new customer.
     Shopper logIn() {
-        var shopper = shop.newShopper();
+        var shopper = shop.newShopper("Kim Seoyeon");
         logIn(shopper.login());
         return shopper;
     }

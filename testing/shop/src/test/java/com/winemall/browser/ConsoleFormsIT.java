@@ -307,6 +307,25 @@ class ConsoleFormsIT extends ConsoleTest {
     }
 
     @Test
+    void a_new_price_leaves_the_rest_of_a_wine_as_it_is() {
+        var texts = Map.of("description", "Hand picked\n\nWild yeasts", "allergens", "Milk\nEgg");
+        var wine = merchant.addWine(1, texts);
+        open("/console/stock/" + wine.id());
+        button("Edit wine").click();
+        assertThat(page.locator("[name=allergens]")).hasValue("Milk\nEgg");
+        merchant.login().patch(wine.path(), Map.of("abv", 14.5)).expect(200);
+
+        page.locator("[name=price]").fill("990000");
+        button("Save").click();
+
+        assertThat(page.locator("[name=price]")).isHidden();
+        var saved = merchant.read(wine.path());
+        assertThat(saved.get("price").asLong()).isEqualTo(990_000);
+        assertThat(saved.get("abv").asDouble()).isEqualTo(14.5);
+        texts.forEach((name, text) -> assertThat(saved.get(name).asString()).isEqualTo(text));
+    }
+
+    @Test
     void a_case_is_delivered_by_its_barcode_once_that_is_confirmed_to_be_on_its_box() {
         var wine = merchant.addWine(1, Map.of("packSize", 6, "barcode", "5901234123457"));
         open("/console/stock/" + wine.id());

@@ -37,11 +37,12 @@ class ConsoleInvoicesIT extends ConsoleTest {
     @Test
     void support_corrects_an_address_and_downloads_the_month() throws IOException {
         merchant.issueInvoices();
-        var order = buy(newCustomer("Kim Seoyeon"), merchant.addWine(1), 1, DELIVERY);
+        var order = buy(newCustomer("Lee Jun"), merchant.addWine(1), 1, DELIVERY);
         order.awaitInvoices(1);
         openAs("SUPPORT", "/console/orders/" + order.id());
 
         var form = Console.openAction(page, "Edit billing address");
+        assertThat(form.getByLabel("Billing name")).hasValue("Lee Jun");
         form.getByLabel("Company (optional)").fill("Seoul Bistro");
         button(form, "Save billing address").click();
 

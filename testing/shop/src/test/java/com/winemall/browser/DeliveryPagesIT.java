@@ -33,7 +33,7 @@ class DeliveryPagesIT extends ShoppingTest {
 
     @BeforeEach
     void meet_a_customer() {
-        customer = shop.newShopper();
+        customer = shop.newShopper("Kim Seoyeon");
     }
 
     @Test

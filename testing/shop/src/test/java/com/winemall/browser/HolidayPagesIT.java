@@ -25,14 +25,17 @@ class HolidayPagesIT extends ShoppingTest {
         var customer = shop.newShopper();
         var unpaid = unpaidOrder(customer);
         var wine = addWine(7);
-        planRelease(Duration.ofDays(1), Map.of());
+        var release = planRelease(Duration.ofDays(1), Map.of());
         merchant.afterTest(() -> merchant.login().delete("/api/holiday").expect(204));
         openAsAdministrator("/console/holidays");
         page.getByLabel("Last day closed").fill(last.toString());
         page.getByLabel("in English").fill("We are at the harvest.");
         button("Close shop").click();
+        assertThat(page.locator("[role=alert] a"))
+                .hasAttribute("href", "/console/sales/" + release.id());
+        merchant.login().delete(release.path()).expect(204);
+        button("Close shop").click();
         assertThat(heading("The shop is closed")).isVisible();
-        assertThat(page.getByText("These releases keep their schedule")).isVisible();
         assertThat(Instant.parse(merchant.read("/api/holiday").at("/holiday/until").asString()))
                 .isEqualTo(last.plusDays(1).atStartOfDay(SEOUL).toInstant());
 

@@ -30,11 +30,14 @@ class InvoicePagesIT extends ShoppingTest {
         page.locator("select[name=country]").selectOption("FR");
         page.getByLabel("VAT number").fill("FR 123");
         page.getByLabel("Street and number").fill("1 rue du Port");
-        assertThat(page.getByText("This does not look like a VAT number")).isVisible();
+        assertThat(page.getByText("This is not a valid VAT number")).isVisible();
 
         orderAndPay("250,000 won");
         assertThat(page.getByLabel("Town")).isFocused();
         page.getByLabel("Town").fill("Lyon");
+        orderAndPay("250,000 won");
+        assertThat(page.getByLabel("VAT number")).isFocused();
+        page.getByLabel("VAT number").fill("FR 40 303 265 045");
         orderAndPay("250,000 won");
         assertThat(heading("Test payment")).isVisible();
         button("Pay").click();
@@ -43,7 +46,8 @@ class InvoicePagesIT extends ShoppingTest {
         assertThat(heading("Thank you! Your order is confirmed")).isVisible();
         var number = shownOrder(customer).awaitInvoices(1).at("/0/number").asString();
         page.getByText("Invoices and billing address").click();
-        assertThat(page.getByText("Billing address: Bistro du Port")).containsText("France, FR123");
+        assertThat(page.getByText("Billing address: Bistro du Port"))
+                .containsText("France, FR40303265045");
         var file = page.waitForDownload(() -> button("Invoice " + number).click());
         assertThat(file.suggestedFilename()).isEqualTo(number + ".pdf");
         assertThat(Files.readString(file.path(), StandardCharsets.ISO_8859_1)).startsWith("%PDF-");

@@ -92,6 +92,10 @@ public final class Shop implements AutoCloseable {
         return newShoppers(1).getFirst();
     }
 
+    public Shopper newShopper(String name) {
+        return newShoppers(Map.of("count", 1, "name", name)).getFirst();
+    }
+
     /// Returns a customer who has had this name and language from the start. A later change would
     /// reach notification-service by itself, and could be overtaken by the customer's first email.
     public Shopper newShopper(String name, String language) {
