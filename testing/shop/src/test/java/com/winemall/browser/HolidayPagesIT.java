@@ -25,6 +25,7 @@ class HolidayPagesIT extends ShoppingTest {
         var customer = shop.newShopper();
         var unpaid = unpaidOrder(customer);
         var wine = addWine(7);
+        merchant.endCurrentSales();
         var release = planRelease(Duration.ofDays(1), Map.of());
         merchant.afterTest(() -> merchant.login().delete("/api/holiday").expect(204));
         openAsAdministrator("/console/holidays");

@@ -117,14 +117,24 @@ public final class Merchant {
                         startsAt,
                         "endsAt",
                         startsAt.plus(SALE_LENGTH));
-        var planned = post("/api/sales", with(defaults, more));
-        var sale =
-                new Sale(
-                        planned.get("id").asString(),
-                        Instant.parse(planned.get("startsAt").asString()),
-                        Instant.parse(planned.get("endsAt").asString()));
+        var sale = saleOf(post("/api/sales", with(defaults, more)));
         afterTest(() -> end(sale));
         return sale;
+    }
+
+    /// Ends the releases and ballots that earlier tests have planned in the console, because they
+    /// would conflict with a holiday.
+    public void endCurrentSales() {
+        for (var sale : read("/api/sales?current=true&size=100").get("content")) {
+            end(saleOf(sale));
+        }
+    }
+
+    private static Sale saleOf(JsonNode view) {
+        return new Sale(
+                view.get("id").asString(),
+                Instant.parse(view.get("startsAt").asString()),
+                Instant.parse(view.get("endsAt").asString()));
     }
 
     /// A sale in which lots are waiting can only be cancelled. This waits for its refunds, which

@@ -128,6 +128,7 @@ class OrderingIT extends Journey {
         var shopper = shop.newShopper();
         var until = shop.now().plus(Duration.ofDays(1));
         var holiday = Map.of("until", until, "message", Map.of("en", "Harvest", "ko", "수확"));
+        merchant.endCurrentSales();
         merchant.login().put("/api/holiday", holiday).expect(200);
         merchant.afterTest(() -> merchant.login().delete("/api/holiday").expect(204));
 
