@@ -70,7 +70,9 @@ server:
   max-http-request-header-size: 16KB
   netty:
     max-initial-line-length: 8KB
-    idle-timeout: 75s
+    # Above the two minutes for which Caddy reuses an idle connection. The proxy has to close first,
+    # because it answers a POST on a connection that is being closed with 502.
+    idle-timeout: 150s
 
 resilience4j.circuitbreaker:
   configs.default:

@@ -4,15 +4,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.boot.env.YamlPropertySourceLoader;
+import org.springframework.core.io.FileSystemResource;
 import reactor.netty.http.server.HttpServer;
 
 class ServerConfigurationTest {
 
     private static final int CONNECTIONS = 40;
+
+    @Test
+    void an_idle_connection_outlasts_the_two_minutes_for_which_caddy_reuses_it()
+            throws IOException {
+        var settings =
+                new YamlPropertySourceLoader()
+                        .load(
+                                "gateway",
+                                new FileSystemResource("src/main/resources/application.yaml"));
+
+        var idle = String.valueOf(settings.getFirst().getProperty("server.netty.idle-timeout"));
+
+        assertThat(DurationStyle.detectAndParse(idle)).isGreaterThan(Duration.ofSeconds(130));
+    }
 
     @Test
     void all_waiting_connections_are_accepted_in_one_round_of_the_event_loop() {
