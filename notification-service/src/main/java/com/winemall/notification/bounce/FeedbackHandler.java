@@ -31,6 +31,7 @@ class FeedbackHandler implements BounceListener, RetentionPolicyProvider {
     private final JdbcClient jdbc;
     private final IdGenerator ids;
     private final EmailRepository emails;
+    private final BounceStreakRepository streak;
     private final MeterRegistry meters;
     private final Clock clock;
 
@@ -38,11 +39,13 @@ class FeedbackHandler implements BounceListener, RetentionPolicyProvider {
             JdbcClient jdbc,
             IdGenerator ids,
             EmailRepository emails,
+            BounceStreakRepository streak,
             MeterRegistry meters,
             Clock clock) {
         this.jdbc = jdbc;
         this.ids = ids;
         this.emails = emails;
+        this.streak = streak;
         this.meters = meters;
         this.clock = clock;
         // Alerts only detect increases, so each counter has to exist before the first report.
@@ -73,13 +76,26 @@ class FeedbackHandler implements BounceListener, RetentionPolicyProvider {
 
     @Override
     @Transactional
-    public void bounced(EmailId email, String address, String reason) {
+    public boolean bounced(EmailId email, String address, String reason) {
+        streak.lock();
+        if (streak.isOutage()) {
+            return false;
+        }
         apply(
                 new EmailFeedback(
                         EmailFeedback.Kind.PERMANENT_BOUNCE,
                         List.of(address),
                         "bounced: " + reason,
                         email));
+        if (!streak.isOutage()) {
+            return true;
+        }
+        int lifted = streak.liftAll();
+        log.atError()
+                .addKeyValue("reason", reason)
+                .addKeyValue("liftedSuppressions", lifted)
+                .log("several domains bounced in a row; check the email server's settings");
+        return false;
     }
 
     private void apply(EmailFeedback feedback) {

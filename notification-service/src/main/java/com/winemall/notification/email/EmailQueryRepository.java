@@ -71,6 +71,13 @@ public class EmailQueryRepository {
         this.clock = clock;
     }
 
+    public long sentInLast24Hours() {
+        return jdbc.sql("select count(*) from email where status = 'SENT' and sent_at > :since")
+                .param("since", utc(clock.instant().minus(Duration.ofDays(1))))
+                .query(Long.class)
+                .single();
+    }
+
     /// The newest first. Earlier pages are skipped in an index, without reading and joining their
     /// rows.
     public List<EmailSummary> list(Filter filter, Paging paging) {

@@ -23,7 +23,8 @@ public class SendingLimitCache {
     private final @Nullable Double perSecondMax;
     private @Nullable ProviderAccount account;
     private boolean isUnreadable;
-    private long claimedSinceReading;
+    private @Nullable Long dailyQuota;
+    private long quotaUsed;
 
     public SendingLimitCache(EmailSettings settings) {
         this.perSecondMax = settings.perSecond();
@@ -32,7 +33,13 @@ public class SendingLimitCache {
     public synchronized void update(ProviderAccount read) {
         account = read;
         isUnreadable = false;
-        claimedSinceReading = 0;
+        updateQuota(read.dailyQuota(), read.sentLast24Hours());
+    }
+
+    /// @param perDay the most emails in any 24 hours; null if there is no limit
+    public synchronized void updateQuota(@Nullable Long perDay, long sentLast24Hours) {
+        dailyQuota = perDay;
+        quotaUsed = sentLast24Hours;
     }
 
     public synchronized void markUnreadable() {
@@ -40,7 +47,7 @@ public class SendingLimitCache {
     }
 
     public synchronized void countClaimed(int emails) {
-        claimedSinceReading += emails;
+        quotaUsed += emails;
     }
 
     /// Returns null if the provider reports nothing, as with SMTP.
@@ -87,12 +94,11 @@ public class SendingLimitCache {
     }
 
     private @Nullable BulkQuota bulkQuota() {
-        if (account == null || account.dailyQuota() == null) {
+        if (dailyQuota == null) {
             return null;
         }
-        long perDay = Math.max(1, account.dailyQuota() / 2);
-        long used = account.sentLast24Hours() + claimedSinceReading;
-        return new BulkQuota(perDay, Math.max(0, perDay - used));
+        long perDay = Math.max(1, dailyQuota / 2);
+        return new BulkQuota(perDay, Math.max(0, perDay - quotaUsed));
     }
 
     private record BulkQuota(long perDay, long left) {}

@@ -3,6 +3,7 @@ package com.winemall.notification.provider;
 import com.winemall.notification.email.ProviderAccount;
 import java.io.Serial;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// Sends emails through an email provider.
 public interface EmailGateway {
@@ -17,6 +18,12 @@ public interface EmailGateway {
     /// @throws AccountUnreadableException if the provider rejects the request, or does not respond
     default Optional<ProviderAccount> account() {
         return Optional.empty();
+    }
+
+    /// Returns the configured number of emails in any 24 hours, for a provider that reports no
+    /// [#account].
+    default OptionalLong dailyQuota() {
+        return OptionalLong.empty();
     }
 
     final class AccountUnreadableException extends RuntimeException {

@@ -9,8 +9,8 @@ public sealed interface SendResult {
     /// Not sent; a later attempt may succeed: a rate limit, an outage.
     record Postponed(String reason) implements SendResult {}
 
-    /// Not sent, because of a limit of the shop's account: its daily quota, or its sandbox. The
-    /// email is retried for as long as that lasts.
+    /// Not sent, because of the shop's account: its quota, its sandbox, or its permission to send.
+    /// The email is retried for as long as that lasts.
     record Held(String reason) implements SendResult {}
 
     /// Not sent; the provider will never accept this email.

@@ -208,8 +208,11 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
     /// Stores the result, and retries while the database is down. That is safe until the lease
     /// ends, because no other instance can claim the email before then.
     private void finish(ClaimedEmail email, @Nullable RenderedEmail rendered, SendResult result) {
-        var attempt = attempt(email, rendered, result);
+        Attempt attempt;
         try {
+            attempt =
+                    retries.<Attempt>execute(
+                            () -> attempt(email, rendered, checked(email, result)));
             if (!retries.<Boolean>execute(() -> store(attempt))) {
                 logged(email, Level.WARN).log("email result ignored: claimed by another instance");
                 return;
@@ -241,11 +244,16 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
         }
     }
 
+    /// Reports a bounce. The email waits instead if the bounce is not the recipient's fault.
+    private SendResult checked(ClaimedEmail email, SendResult result) {
+        return result instanceof SendResult.Bounced(var reason)
+                        && !bounces.bounced(email.id(), email.recipient().address(), reason)
+                ? new SendResult.Held("several domains bounce in a row: " + reason)
+                : result;
+    }
+
     /// @return whether the email was still claimed
     private boolean store(Attempt attempt) {
-        if (attempt.result() instanceof SendResult.Bounced(var reason)) {
-            bounces.bounced(attempt.email().id(), attempt.email().recipient().address(), reason);
-        }
         return resultCommitter.commit(attempt) || emails.finishWaitingForLock(attempt);
     }
 

@@ -1,5 +1,6 @@
 package com.winemall.notification.sending;
 
+import com.winemall.notification.email.EmailQueryRepository;
 import com.winemall.notification.email.SendingLimitCache;
 import com.winemall.notification.email.SendingLimitCache.AccountStatus;
 import com.winemall.notification.provider.EmailGateway;
@@ -11,7 +12,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/// Reads the shop's account at its email provider. Every instance runs it.
+/// Reads the shop's account at its email provider, or counts the use of a configured quota. Every
+/// instance runs it.
 @Component
 class ProviderAccountJob {
 
@@ -19,10 +21,16 @@ class ProviderAccountJob {
 
     private final EmailGateway gateway;
     private final SendingLimitCache limits;
+    private final EmailQueryRepository emails;
 
-    ProviderAccountJob(EmailGateway gateway, SendingLimitCache limits, MeterRegistry meters) {
+    ProviderAccountJob(
+            EmailGateway gateway,
+            SendingLimitCache limits,
+            EmailQueryRepository emails,
+            MeterRegistry meters) {
         this.gateway = gateway;
         this.limits = limits;
+        this.emails = emails;
         Gauge.builder("winemall.email.account.sandbox", () -> oneIf(AccountStatus.SANDBOX))
                 .register(meters);
         Gauge.builder("winemall.email.account.unreadable", () -> oneIf(AccountStatus.UNREADABLE))
@@ -31,6 +39,8 @@ class ProviderAccountJob {
 
     @Scheduled(fixedDelay = 30, timeUnit = TimeUnit.SECONDS)
     synchronized void read() {
+        gateway.dailyQuota()
+                .ifPresent(quota -> limits.updateQuota(quota, emails.sentInLast24Hours()));
         try {
             gateway.account().ifPresent(limits::update);
         } catch (EmailGateway.AccountUnreadableException e) {

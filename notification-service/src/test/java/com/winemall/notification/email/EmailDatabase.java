@@ -1,5 +1,7 @@
 package com.winemall.notification.email;
 
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
 import com.github.f4b6a3.uuid.UuidCreator;
 import com.winemall.contracts.CustomerId;
 import com.winemall.notification.email.EmailQueryRepository.EmailSummary;
@@ -8,6 +10,7 @@ import com.winemall.test.Backends;
 import com.winemall.test.TestClock;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import java.time.Instant;
 import java.util.List;
 import org.flywaydb.core.Flyway;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
@@ -87,6 +90,17 @@ public final class EmailDatabase {
 
     public void write(List<Email> toWrite) {
         transaction.executeWithoutResult(_ -> emails.enqueue(toWrite));
+    }
+
+    /// Marks all pending emails as sent.
+    public void markSent(Instant at) {
+        jdbc.sql(
+                        """
+                        update email set status = 'SENT', message_id = 'sent', sent_at = :at
+                        where status = 'PENDING'
+                        """)
+                .param("at", utc(at))
+                .update();
     }
 
     public EmailSummary summary(Email email) {

@@ -173,6 +173,24 @@ class EmailDeliveryJobIT {
     }
 
     @Test
+    void an_email_that_bounces_because_of_the_shops_server_waits_and_is_sent_later() {
+        var email = emailTo(database.customer("ko"));
+        // The sender gives up after four attempts.
+        gateway.respondWith(_ ->
+                gateway.received().size() <= 5
+                        ? new SendResult.Bounced("550 No")
+                        : new SendResult.Sent("a"));
+
+        try (var sender = TestSender.start(database, gateway, settings(Map.of()))) {
+            sender.isOutage = true;
+            database.write(List.of(email));
+            await().until(() -> database.summary(email).status() == EmailStatus.SENT);
+        }
+        assertThat(database.summary(email).lastError())
+                .isEqualTo("several domains bounce in a row: 550 No");
+    }
+
+    @Test
     void a_payment_request_whose_instance_crashed_during_the_call_is_sent_again() {
         var settings = settings(Map.of());
         var email = emailTo(database.customer("ko"));

@@ -14,6 +14,9 @@ import com.winemall.notification.email.SendingLimitCache;
 import com.winemall.notification.email.TestSettings;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.test.NeedsBackends;
+import com.winemall.test.TestClock;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -51,6 +54,39 @@ class SendingLimitsIT {
                 .containsExactly(EmailKind.PAYMENT_REQUEST);
         limits.update(new ProviderAccount(false, 1_000, 100L, 0));
         assertThat(claims.claim(50)).hasSize(15);
+    }
+
+    @Test
+    void with_smtp_the_emails_of_the_last_24_hours_count_against_the_configured_quota() {
+        var fast = TestSettings.with(Map.of("per-second", "1000"));
+        var counted = new SendingLimitCache(fast);
+        var claims = TestSender.claims(database, fast, counted);
+        writeSent(TestEmailGateway.DAILY_QUOTA, Duration.ofHours(25));
+        writeSent(TestEmailGateway.DAILY_QUOTA / 2 - 3, Duration.ofHours(23));
+        database.write(emails(5));
+        database.jdbc
+                .sql("update email set kind = 'ANNOUNCEMENT' where status = 'PENDING'")
+                .update();
+        database.jdbc.sql("update customer set marketing_consent_at = now()").update();
+
+        new ProviderAccountJob(
+                        new TestEmailGateway(),
+                        counted,
+                        database.queries,
+                        new SimpleMeterRegistry())
+                .read();
+
+        assertThat(claims.claim(3)).hasSize(3);
+        database.write(emails(1));
+        assertThat(claims.claim(5))
+                .extracting(ClaimedEmail::kind)
+                .containsExactly(EmailKind.PAYMENT_REQUEST);
+        assertThat(counted.status()).isNull();
+    }
+
+    private void writeSent(int count, Duration ago) {
+        database.write(emails(count));
+        database.markSent(TestClock.now().minus(ago));
     }
 
     @Test

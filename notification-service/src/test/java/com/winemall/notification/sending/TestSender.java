@@ -32,6 +32,7 @@ final class TestSender implements AutoCloseable {
     final MeterRegistry meters = new SimpleMeterRegistry();
 
     final List<String> bounced = new CopyOnWriteArrayList<>();
+    volatile boolean isOutage;
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
     private final GroupCommit<ClaimedEmail, Boolean> starts;
     private final GroupCommit<Attempt, Boolean> results;
@@ -54,7 +55,7 @@ final class TestSender implements AutoCloseable {
                         renderer,
                         List.of(),
                         gateway,
-                        (_, address, _) -> bounced.add(address),
+                        (_, address, _) -> bounced.add(address) && !isOutage,
                         starts,
                         results,
                         settings,

@@ -24,6 +24,7 @@ import jakarta.mail.internet.MimeMultipart;
 import jakarta.mail.util.ByteArrayDataSource;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +48,7 @@ class SmtpEmailGateway implements EmailGateway {
     private final FromAddress from;
     private final String domain;
     private final Duration timeout;
+    private final long dailyQuota;
     private final IdGenerator ids;
     private final JavaMailSenderImpl sender = new JavaMailSenderImpl();
 
@@ -60,6 +62,7 @@ class SmtpEmailGateway implements EmailGateway {
         this.from = new FromAddress(emails, currentSettings);
         this.domain = from.address().substring(from.address().lastIndexOf('@') + 1);
         this.timeout = emails.sendTimeout();
+        this.dailyQuota = settings.dailyQuota();
         this.ids = ids;
         configure(settings, bundles);
     }
@@ -89,6 +92,11 @@ class SmtpEmailGateway implements EmailGateway {
         // Once the email is accepted, a server that is slow to reply to QUIT must not put it in
         // doubt.
         properties.put("mail.smtp.quitwait", "false");
+    }
+
+    @Override
+    public OptionalLong dailyQuota() {
+        return dailyQuota == 0 ? OptionalLong.empty() : OptionalLong.of(dailyQuota);
     }
 
     /// Jakarta Mail's timeouts apply to each read, not to the whole dialogue. So the dialogue runs

@@ -2,6 +2,7 @@ package com.winemall.notification.provider.smtp;
 
 import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.SendResult;
+import jakarta.mail.AuthenticationFailedException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -17,7 +18,7 @@ record SmtpRejection(Step step, int code, String reply) {
 
     /// The command that was rejected.
     enum Step {
-        /// `MAIL FROM` or `DATA`, which say nothing about this email in particular.
+        /// `AUTH`, `MAIL FROM` or `DATA`, which say nothing about this email in particular.
         SENDER,
         /// `RCPT TO`.
         RECIPIENT,
@@ -39,6 +40,25 @@ record SmtpRejection(Step step, int code, String reply) {
 
     private static final int MAILBOX_FULL_CODE = 552;
 
+    /// The shop's account has used up its quota. A recipient's full mailbox does not match.
+    private static final Pattern QUOTA_USED_UP =
+            Pattern.compile(
+                    "submission\\S*quota|credits exceeded|message quota"
+                            + "|(sending|daily|hourly|relay) (quota|limit)",
+                    Pattern.CASE_INSENSITIVE);
+
+    /// The shop may not use its sender address, or may not relay. Servers report this at any step,
+    /// and some with the status of an unknown mailbox, so only the text tells.
+    private static final Pattern SHOP_NOT_ALLOWED =
+            Pattern.compile(
+                    "sender (address|identity|verify|rejected)|envelope sender|from address"
+                            + "|send ?as(denied|\\b)|unauthenticated|basic authentication"
+                            + "|authentication (is )?required|rcpthosts|(to|not) relay"
+                            + "|relay(ing)? (access |is )?(not|denied|prohibited)",
+                    Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern REPLY_CODE = Pattern.compile("^\\d{3}\\b");
+
     /// Servers without enhanced status codes also reply 550 if they do not trust the shop.
     private static final Pattern ABOUT_THE_SHOP =
             Pattern.compile(
@@ -55,6 +75,15 @@ record SmtpRejection(Step step, int code, String reply) {
                 var step = ".".equals(rejection.getCommand()) ? Step.TEXT : Step.SENDER;
                 return of(step, rejection.getReturnCode(), rejection);
             }
+            // SendGrid reports a used-up quota at the login.
+            if (cause instanceof AuthenticationFailedException rejection) {
+                return REPLY_CODE
+                        .matcher(String.valueOf(rejection.getMessage()))
+                        .results()
+                        .findFirst()
+                        .flatMap(
+                                code -> of(Step.SENDER, Integer.parseInt(code.group()), rejection));
+            }
         }
         return Optional.empty();
     }
@@ -66,11 +95,15 @@ record SmtpRejection(Step step, int code, String reply) {
                 : Optional.empty();
     }
 
-    /// Many servers reject the shop's login or its sender's address only when they get the
-    /// recipient. Such an email is retried, as after an error of an SES account. Taking the
-    /// rejection for a bounce would suppress the address of every customer.
+    /// Many servers report a problem of the shop's account only when they get the recipient or the
+    /// text. Such an email waits, as at a limit of an SES account. Otherwise every email would
+    /// fail, or the address of every customer would be suppressed.
     SendResult result(RenderedEmail email) {
         var reason = email.reason(reply);
+        if (QUOTA_USED_UP.matcher(reason).find()
+                || (code >= 500 && SHOP_NOT_ALLOWED.matcher(reason).find())) {
+            return new SendResult.Held(reason);
+        }
         if (code < 500 || step == Step.SENDER) {
             return new SendResult.Postponed(reason);
         }

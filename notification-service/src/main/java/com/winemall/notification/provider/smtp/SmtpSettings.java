@@ -2,9 +2,11 @@ package com.winemall.notification.provider.smtp;
 
 import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
+import jakarta.validation.constraints.PositiveOrZero;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.validation.annotation.Validated;
 
 /// @param host the SMTP host; setting it enables SMTP
 /// @param security the transport security; by default `TLS` on port 465, and `STARTTLS` on any
@@ -12,6 +14,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param username the SMTP username; empty if the server needs no login
 /// @param sslBundle the name of one of Spring's SSL bundles, for a server whose CA the JVM does not
 ///   know
+/// @param dailyQuota the most emails that the provider accepts in 24 hours; 0 if it has no limit
+@Validated
 @ConfigurationProperties("winemall.email.smtp")
 record SmtpSettings(
         @Nullable String host,
@@ -19,7 +23,8 @@ record SmtpSettings(
         @Nullable Security security,
         @DefaultValue("") String username,
         @Nullable Secret password,
-        @DefaultValue("") String sslBundle) {
+        @DefaultValue("") String sslBundle,
+        @DefaultValue("2000") @PositiveOrZero long dailyQuota) {
 
     private static final int TLS_PORT = 465;
 

@@ -15,6 +15,7 @@ import com.winemall.notification.provider.smtp.SmtpRejection.Step;
 import com.winemall.notification.provider.smtp.SmtpSettings.Security;
 import com.winemall.settings.sections.Branding;
 import com.winemall.starter.secret.Secret;
+import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Multipart;
 import jakarta.mail.internet.InternetAddress;
@@ -35,8 +36,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.SslBundle;
+import org.springframework.mail.MailAuthenticationException;
 
 @Tag("slow")
 class SmtpEmailGatewayTest {
@@ -163,7 +167,7 @@ class SmtpEmailGatewayTest {
 
     @ParameterizedTest
     @CsvSource({
-        "localhost, wrong,                    email, AuthenticationFailedException",
+        "localhost, wrong,                    email, 535",
         "localhost, the password of the shop, '',   certification path",
         "127.0.0.1, the password of the shop, email, 127.0.0.1"
     })
@@ -202,11 +206,30 @@ class SmtpEmailGatewayTest {
     @ParameterizedTest
     @CsvSource({
         "SENDER,    451, 4.3.0 Try again later,                                  Postponed",
-        "SENDER,    550, 5.1.0 Sender rejected,                                  Postponed",
+        "SENDER,    550, 5.1.0 Sender rejected,                                  Held",
         "RECIPIENT, 450, 4.2.0 Greylisted,                                       Postponed",
-        "RECIPIENT, 554, 5.7.1 <author@example.com>: Relay access denied,        Postponed",
-        "RECIPIENT, 553, 5.7.1 Sender address rejected: not owned by user,       Postponed",
-        "RECIPIENT, 550, relay not permitted,                                    Postponed",
+        "RECIPIENT, 554, 5.7.1 <author@example.com>: Relay access denied,        Held",
+        "RECIPIENT, 553, 5.7.1 Sender address rejected: not owned by user,       Held",
+        "RECIPIENT, 550, relay not permitted,                                    Held",
+        "RECIPIENT, 550, 5.7.1 Rejected by policy,                               Postponed",
+        "RECIPIENT, 450, 4.7.1 Sender address rejected: greylisted,              Postponed",
+        // Stalwart has one status for both.
+        "RECIPIENT, 550, 5.1.2 Relay not allowed.,                               Held",
+        "RECIPIENT, 550, 5.1.2 Mailbox does not exist.,                          Bounced",
+        // qmail and mailfront
+        "RECIPIENT, 553, 'sorry, that domain isn''t in my list of allowed rcpthosts (#5.7.1)', Held",
+        "RECIPIENT, 553, '5.1.1 Sorry, that domain isn''t in my list of allowed rcpthosts.', Held",
+        // SendGrid
+        "TEXT,      550, The from address does not match a verified Sender Identity., Held",
+        // Microsoft 365
+        "TEXT,      554, 5.2.252 SendAsDenied; a@winemall.test not allowed to send as b@winemall.test, Held",
+        "TEXT,      550, 5.7.60 SMTP; Client does not have permissions to send as this sender, Held",
+        "TEXT,      554, 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException, Held",
+        "SENDER,    550, 5.7.30 Basic authentication is not supported for Client Submission., Held",
+        // Gmail
+        "TEXT,      550, 5.4.5 Daily user sending limit exceeded.,               Held",
+        "TEXT,      552, 5.3.4 Message size limit exceeded,                      Failed",
+        "RECIPIENT, 552, 5.2.2 Mailbox quota exceeded,                           Failed",
         "RECIPIENT, 550, 5.1.1 <author@example.com>: User unknown in relay table, Bounced",
         "RECIPIENT, 550, No mailbox author@example.com,                          Bounced",
         "RECIPIENT, 552, 5.2.2 Mailbox full,                                     Failed",
@@ -225,6 +248,24 @@ class SmtpEmailGatewayTest {
                 .hasToString(
                         "%s[reason=%d %s]"
                                 .formatted(outcome, code, text.replace(EMAIL.to(), "<recipient>")));
+    }
+
+    @Test
+    void an_email_waits_if_the_quota_is_reported_at_the_login() {
+        var reply = "451 Authentication failed: Maximum credits exceeded";
+        var failure = new MailAuthenticationException(new AuthenticationFailedException(reply));
+
+        assertThat(SmtpRejection.of(failure).map(it -> it.result(EMAIL)))
+                .contains(new SendResult.Held(reply));
+    }
+
+    @Test
+    void there_is_a_daily_quota_unless_it_is_set_to_zero() {
+        var host = new MapConfigurationPropertySource(Map.of("smtp.host", "localhost"));
+        var defaults = new Binder(host).bind("smtp", SmtpSettings.class).get();
+
+        assertThat(gateway(defaults, LONG_TIMEOUT).dailyQuota()).hasValue(2_000);
+        assertThat(gateway(relay(25), LONG_TIMEOUT).dailyQuota()).isEmpty();
     }
 
     @Test
@@ -268,7 +309,7 @@ class SmtpEmailGatewayTest {
     void a_password_is_never_sent_unencrypted() {
         var settings =
                 new SmtpSettings(
-                        "localhost", 25, Security.NONE, "shop", new Secret("password"), "");
+                        "localhost", 25, Security.NONE, "shop", new Secret("password"), "", 0);
 
         assertThatThrownBy(() -> gateway(settings, LONG_TIMEOUT))
                 .hasMessageStartingWith("winemall.email.smtp.security is NONE");
@@ -276,9 +317,9 @@ class SmtpEmailGatewayTest {
 
     @Test
     void the_port_decides_how_the_connection_is_encrypted() {
-        assertThat(new SmtpSettings("host", 465, null, "", null, "").securityOrDefault())
+        assertThat(new SmtpSettings("host", 465, null, "", null, "", 0).securityOrDefault())
                 .isEqualTo(Security.TLS);
-        assertThat(new SmtpSettings("host", 587, null, "", null, "").securityOrDefault())
+        assertThat(new SmtpSettings("host", 587, null, "", null, "", 0).securityOrDefault())
                 .isEqualTo(Security.STARTTLS);
     }
 
@@ -301,11 +342,17 @@ class SmtpEmailGatewayTest {
 
     private SmtpSettings loggingIn(String host, Security security, String password, String bundle) {
         return new SmtpSettings(
-                host, server.port(), security, SmtpServer.USERNAME, new Secret(password), bundle);
+                host,
+                server.port(),
+                security,
+                SmtpServer.USERNAME,
+                new Secret(password),
+                bundle,
+                0);
     }
 
     private static SmtpSettings relay(int port) {
-        return new SmtpSettings("localhost", port, Security.NONE, "", null, "");
+        return new SmtpSettings("localhost", port, Security.NONE, "", null, "", 0);
     }
 
     private static SmtpEmailGateway gateway(SmtpSettings settings, String timeout) {
