@@ -6,7 +6,9 @@ import com.winemall.contracts.OrderId;
 import com.winemall.settings.language.ShopCurrency;
 import com.winemall.settings.payment.BankAccount;
 import java.util.Currency;
+import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,11 +57,31 @@ class TransferInstructionsTest {
         assertThat(instructions(currency, account, "Cave").epcText(amount)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "CH9300762011623852957,      'UBS, UBSWCHZH80A',       UBSWCHZH80A",
+        "GB29NWBK60161331926819,     NatWest (BIC NWBKGB2L),   NWBKGB2L",
+        "GB29NWBK60161331926819,     NatWest Jersey RBOSJESX,  RBOSJESX",
+        "NO9386011117947,            DNB,                      ''",
+        "CH9300762011623852957,      UBS,",
+        "CH9300762011623852957,      ZUERCHER KANTONALBANK,",
+        "CH9300762011623852957,      BANQUE MIRABAUD,",
+        "TR330006100519786457841326, Ziraat TCZBTR2A,"
+    })
+    void outside_the_eea_only_a_sepa_account_with_its_bic_has_a_qr_code(
+            String iban, String bank, @Nullable String bic) {
+        var text = instructions("EUR", new BankAccount(bank, iban, "Cave")).epcText(100);
+
+        assertThat(text.map(it -> it.lines().toList().get(4))).isEqualTo(Optional.ofNullable(bic));
+    }
+
     private static TransferInstructions instructions(
             String currency, String number, String holder) {
+        return instructions(currency, new BankAccount("La Banque", number, holder));
+    }
+
+    private static TransferInstructions instructions(String currency, BankAccount account) {
         return new TransferInstructions(
-                new BankAccount("La Banque", number, holder),
-                new ShopCurrency(Currency.getInstance(currency)),
-                ORDER);
+                account, new ShopCurrency(Currency.getInstance(currency)), ORDER);
     }
 }

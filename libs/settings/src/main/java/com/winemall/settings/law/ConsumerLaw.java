@@ -67,6 +67,11 @@ public record ConsumerLaw(String country, ZoneId zone, int withdrawalDays) {
         return EUROPEAN_UNION.contains(country);
     }
 
+    /// @param country the ISO 3166-1 alpha-2 code
+    public static boolean isInEuropeanEconomicArea(String country) {
+        return EUROPEAN_UNION.contains(country) || Set.of("IS", "LI", "NO").contains(country);
+    }
+
     public boolean isKorean() {
         return country.equals(KOREA);
     }

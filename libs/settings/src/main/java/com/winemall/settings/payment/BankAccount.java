@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /// The merchant's bank account for transfers, as shown to customers.
 ///
-/// @param bank the bank name
+/// @param bank the bank name, which may end with the BIC
 /// @param number the account number or IBAN
 /// @param holder the account holder
 public record BankAccount(String bank, String number, String holder) {

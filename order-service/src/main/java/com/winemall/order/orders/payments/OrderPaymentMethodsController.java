@@ -75,7 +75,7 @@ class OrderPaymentMethodsController {
                     the `reference` to quote: an ISO 11649 creditor reference, or the order number
                     for payments in won. While the order awaits a euro transfer to an IBAN, `qrCode`
                     is an EPC QR code for the outstanding balance. Fetch it again whenever the order
-                    changes.
+                    changes. An account outside the EEA has one only with its BIC.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes("404 ORDER_NOT_FOUND")
