@@ -1,5 +1,6 @@
 import type { StripeConstructor, StripeElementsOptionsMode } from "@stripe/stripe-js";
 import type { PaymentSession } from "../common/api";
+import { language } from "../common/language";
 import { shop } from "../common/shop";
 import { loaded, loadScript, type Pay } from "./script";
 
@@ -17,7 +18,7 @@ export async function prepareStripe(
   into: HTMLElement,
 ): Promise<Pay> {
   if (typeof Stripe === "undefined") await loadScript(SCRIPT);
-  const stripe = Stripe(parameters.publishableKey!);
+  const stripe = Stripe(parameters.publishableKey!, { locale: language });
   const options: StripeElementsOptionsMode = {
     mode: "payment",
     // The amount is in Stripe's unit, which for some currencies is not the minor unit.
@@ -26,7 +27,6 @@ export async function prepareStripe(
     // Manual capture hides immediate methods such as iDEAL, and Elements cannot set it per method.
     ...(parameters.captureMethod === "manual" && { captureMethod: "manual" as const }),
     allowedPaymentMethodTypes: parameters.paymentMethodTypes?.split(",") ?? ["card"],
-    paymentMethodCreation: "manual",
     appearance: { variables: { colorPrimary: lightAccent() } },
   };
   const elements = stripe.elements(options);
@@ -41,10 +41,10 @@ export async function prepareStripe(
   return async () => {
     const { error } = await elements.submit();
     if (error) return { rejection: error.message ?? "" };
-    const result = await stripe.createPaymentMethod({ elements });
+    const result = await stripe.createConfirmationToken({ elements });
     return result.error
       ? { rejection: result.error.message ?? "" }
-      : { token: result.paymentMethod.id };
+      : { token: result.confirmationToken.id };
   };
 }
 

@@ -6,6 +6,7 @@ import com.winemall.order.orders.core.payments.PaymentProvider.DisputeOpened;
 import com.winemall.order.orders.core.payments.PaymentProvider.Irrelevant;
 import com.winemall.order.orders.core.payments.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.payments.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.payments.PaymentProvider.Unreadable;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
@@ -15,6 +16,8 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -26,6 +29,8 @@ import org.springframework.web.bind.annotation.RestController;
 /// Receives the payment provider's webhooks.
 @RestController
 class PaymentNotificationController {
+
+    private static final Logger log = LoggerFactory.getLogger(PaymentNotificationController.class);
 
     private static final byte[] NOTHING = {};
 
@@ -48,7 +53,8 @@ class PaymentNotificationController {
             description =
                     """
                     Authenticated by signature instead of an access token. A webhook with an invalid
-                    signature has no effect. The provider retries after a 503.
+                    signature has no effect, and one in an unknown format gets a 400. The provider
+                    retries after a 503.
                     """)
     @PermitAll
     @ProblemCodes({"401 BAD_SIGNATURE", "503 PAYMENT_UNAVAILABLE"})
@@ -66,16 +72,21 @@ class PaymentNotificationController {
                     case DisputeOpened webhook -> webhookHandler.handle(webhook);
                     case Unknown _ -> false;
                     case Irrelevant _ -> true;
+                    case Unreadable _ -> {
+                        log.warn("payment webhook has an unknown format");
+                        throw ProblemException.invalid(
+                                "body", "must be an event in a supported format");
+                    }
                     case BadSignature _ ->
                             throw new ProblemException(
                                     OrderProblem.BAD_SIGNATURE,
                                     "The signature does not match the body, or is too old");
                 };
-        receipts.recordReceipt();
         if (!isSettled) {
             throw new ProblemException(
                     OrderProblem.PAYMENT_UNAVAILABLE,
                     "The payment could not be settled; send this again later");
         }
+        receipts.recordReceipt();
     }
 }

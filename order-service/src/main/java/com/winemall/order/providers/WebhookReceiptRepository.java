@@ -7,7 +7,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Stores whether a webhook with a valid signature has arrived. Test mode and live mode count
+/// Stores whether a webhook has been verified, read and handled. Test mode and live mode count
 /// separately, because each has its own endpoint and secret at the provider.
 @Repository
 public class WebhookReceiptRepository {

@@ -11,11 +11,10 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.pricing.PricedLine;
 import com.winemall.order.Client;
-import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TestResponse;
+import com.winemall.order.providers.stripe.StripeShopTest;
 import com.winemall.order.providers.stripe.StripeStub;
-import com.winemall.settings.installation.Providers;
 import com.winemall.test.TestClock;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,22 +32,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
-import org.springframework.test.context.TestPropertySource;
 
 /// The winners of a release pay at once, through a stub that has Stripe's rate limits.
-@DirtiesContext
-@OrderServiceTest
-@TestPropertySource(
-        properties = {
-            Providers.PAYMENTS + "=STRIPE",
-            "winemall.shop.url=https://shop.example",
-            "winemall.payments.stripe.secret-key=sk_live_1",
-            "winemall.payments.stripe.publishable-key=pk_live_1",
-            "winemall.payments.stripe.webhook-secret=whsec_1"
-        })
+@StripeShopTest
 @Tag("nightly")
 class StripeRushIT {
 
@@ -94,16 +82,6 @@ class StripeRushIT {
                 .log("all winners have paid");
         assertThat(statuses.join()).isSubsetOf(200, 202);
         assertThat(stripe.authorizations()).hasSize(WINNERS).containsOnly("succeeded");
-    }
-
-    @Test
-    void the_checklist_does_not_count_a_webhook_with_a_wrong_signature() {
-        shop.webhook("wrong", "{}").expect(401);
-
-        var status = shop.admin.get("/api/opening/payments");
-
-        assertThat(status.text("state")).isEqualTo("WORKS");
-        assertThat(status.text("webhookReceived")).isEqualTo("false");
     }
 
     private record Winner(Client client, OrderId order) {}

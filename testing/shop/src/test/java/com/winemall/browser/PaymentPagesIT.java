@@ -39,8 +39,9 @@ class PaymentPagesIT extends ShoppingTest {
     /// Stripe.js of the release Endive.
     private static final String STRIPE_JS =
 """
-window.Stripe = () => ({
+window.Stripe = (_, { locale }) => ({
   elements(options) {
+    if (locale !== document.documentElement.lang) throw new Error("another language");
     if (options.paymentMethodTypes || options.amount !== 45000000) throw new Error("refused");
     const on = {};
     const element = {
@@ -53,7 +54,7 @@ window.Stripe = () => ({
     };
     return { create, submit: async () => ({}) };
   },
-  createPaymentMethod: async () => ({ paymentMethod: { id: "tok_ok" } }),
+  createConfirmationToken: async () => ({ confirmationToken: { id: "tok_ok" } }),
 });
 """;
 

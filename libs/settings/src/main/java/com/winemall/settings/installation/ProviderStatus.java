@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /// @param provider the provider name, such as `STRIPE`
 /// @param state the test result
 /// @param detail the provider's error code, or the kind of network failure
-/// @param webhookReceived whether a correctly signed webhook has arrived; only for a payment
+/// @param webhookReceived whether a correctly signed webhook has been handled; only for a payment
 ///   provider that works
 public record ProviderStatus(
         String provider, State state, @Nullable String detail, @Nullable Boolean webhookReceived) {

@@ -279,6 +279,10 @@ class PortOneProvider implements PaymentProvider {
         }
         try {
             var webhook = json.readTree(body);
+            // The webhook version 2024-01-01 has no type.
+            if (!webhook.has("type")) {
+                return new Unreadable();
+            }
             return PortOneResponseMapper.orderId(webhook.path("data"))
                     .<ProviderWebhook>map(order ->
                             switch (webhook.path("type").asString("")) {
@@ -293,7 +297,7 @@ class PortOneProvider implements PaymentProvider {
                             })
                     .orElseGet(Irrelevant::new);
         } catch (JacksonException _) {
-            return new Irrelevant();
+            return new Unreadable();
         }
     }
 }

@@ -227,7 +227,9 @@ class SimulatorProvider implements PaymentProvider {
             var order = new OrderId(UUID.fromString(payment.path("orderId").asString("")));
             var approved = payment.path("paymentKey").asStringOpt().map(PaymentToken::new);
             return new PaymentUpdated(order, approved.orElse(null));
-        } catch (JacksonException | IllegalArgumentException _) {
+        } catch (JacksonException _) {
+            return new Unreadable();
+        } catch (IllegalArgumentException _) {
             return new Irrelevant();
         }
     }

@@ -12,6 +12,7 @@ import com.winemall.order.orders.core.payments.PaymentProvider.Irrelevant;
 import com.winemall.order.orders.core.payments.PaymentProvider.LedgerEntry;
 import com.winemall.order.orders.core.payments.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.payments.PaymentProvider.ProviderWebhook;
+import com.winemall.order.orders.core.payments.PaymentProvider.Unreadable;
 import com.winemall.order.orders.core.payments.PaymentToken;
 import java.time.Clock;
 import java.util.List;
@@ -19,7 +20,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -32,6 +32,7 @@ final class StripeEventParser {
     /// Stripe copies it to the charge.
     static final String ORDER = "order_id";
 
+    private static final String THIN_EVENT = "v2.core.event";
     private static final String AUTHORIZED = "payment_intent.amount_capturable_updated";
     private static final String SUCCEEDED = "payment_intent.succeeded";
 
@@ -51,37 +52,59 @@ final class StripeEventParser {
 
     private StripeEventParser() {}
 
-    /// @param aboutIntent the order lookup by PaymentIntent ID, needed because disputes carry no
-    ///   order ID
+    /// Retrieves an object from Stripe.
+    interface ObjectLookup {
+
+        /// @return its JSON; empty if Stripe has no such object, or payments have none of this type
+        Optional<String> find(String type, String id);
+    }
+
+    /// Reads a snapshot event, which contains its object, or a thin event, which only names it.
     static ProviderWebhook read(
             Map<String, String> headers,
             byte[] body,
             String secret,
             Clock clock,
-            Function<String, ProviderWebhook> aboutIntent) {
+            ObjectLookup objects) {
         try {
             var text = new String(body, UTF_8);
             var signature = headers.getOrDefault("stripe-signature", "");
             Webhook.Signature.verifyHeader(text, signature, secret, TOLERANCE_SECONDS, clock);
             var event = JSON.readTree(text);
-            var object = event.path("data").path("object");
-            if (isDispute(object)) {
-                return intentIdOf(object).map(aboutIntent).orElseGet(Irrelevant::new);
+            var type = event.path("type").asString("").replaceFirst("^v1\\.", "");
+            if (event.path("object").asString("").equals(THIN_EVENT)) {
+                var related = event.path("related_object");
+                return objects.find(
+                                related.path("type").asString(""), related.path("id").asString(""))
+                        .map(object -> about(type, JSON.readTree(object), objects))
+                        .orElseGet(Irrelevant::new);
             }
-            // The customer may have approved the payment at the bank's page and never return to the
-            // shop, so the webhook confirms it.
-            var approved =
-                    isApproval(event.path("type").asString(""))
-                            ? new PaymentToken(object.path("id").asString(""))
-                            : null;
-            return orderId(object)
-                    .<ProviderWebhook>map(order -> new PaymentUpdated(order, approved))
-                    .orElseGet(Irrelevant::new);
+            var object = event.path("data").path("object");
+            return object.isObject() ? about(type, object, objects) : new Unreadable();
         } catch (SignatureVerificationException _) {
             return new BadSignature();
         } catch (JacksonException _) {
-            return new Irrelevant();
+            return new Unreadable();
         }
+    }
+
+    private static ProviderWebhook about(String eventType, JsonNode object, ObjectLookup objects) {
+        // The customer may have approved the payment at the bank's page and never return to the
+        // shop, so the webhook confirms it.
+        var approved =
+                isApproval(eventType) ? new PaymentToken(object.path("id").asString("")) : null;
+        var order = isDispute(object) ? disputedOrder(object, objects) : orderId(object);
+        return order.<ProviderWebhook>map(it -> new PaymentUpdated(it, approved))
+                .orElseGet(Irrelevant::new);
+    }
+
+    /// A dispute carries no order ID.
+    private static Optional<OrderId> disputedOrder(JsonNode dispute, ObjectLookup objects) {
+        return intentIdOf(dispute).flatMap(id -> orderOfIntent(id, objects));
+    }
+
+    static Optional<OrderId> orderOfIntent(String id, ObjectLookup objects) {
+        return objects.find("payment_intent", id).flatMap(it -> orderId(JSON.readTree(it)));
     }
 
     /// An immediate method succeeds without an authorisation. The success of this service's own
@@ -152,13 +175,10 @@ final class StripeEventParser {
         };
     }
 
-    private static Optional<OrderId> orderId(JsonNode object) {
-        return orderId(object.path("metadata").path(ORDER).asString(""));
-    }
-
-    /// Returns empty if the text is not an order id. The Stripe account may also take payments that
+    /// Returns empty if the object has no order id. The Stripe account may also take payments that
     /// are not from this shop.
-    static Optional<OrderId> orderId(String text) {
+    private static Optional<OrderId> orderId(JsonNode object) {
+        var text = object.path("metadata").path(ORDER).asString("");
         try {
             return Optional.of(new OrderId(UUID.fromString(text)));
         } catch (IllegalArgumentException _) {

@@ -17,6 +17,18 @@ record StripeMethods(List<OnlineMethod> offered) {
         return offered.stream().map(it -> typeOf(it).getValue()).toList();
     }
 
+    /// Returns whether a method protects the seller only if it gets the [Purchase]. Without one,
+    /// Stripe is not told the customer's address.
+    boolean needPurchase() {
+        return offered.contains(OnlineMethod.PAYPAL) || offered.contains(OnlineMethod.KLARNA);
+    }
+
+    /// Klarna bills the customer from the capture, and so requires the goods to ship by then.
+    StripeMethods withoutKlarna() {
+        var others = offered.stream().filter(it -> it != OnlineMethod.KLARNA).toList();
+        return new StripeMethods(others.isEmpty() ? List.of(OnlineMethod.CARD) : others);
+    }
+
     /// Manual capture for the whole PaymentIntent would hide the methods that do not support it.
     CaptureMethod captureMethod() {
         return offered.stream().anyMatch(OnlineMethod::isImmediate)

@@ -1,6 +1,9 @@
 package com.winemall.order.providers.stripe;
 
 import com.stripe.model.PaymentIntent;
+import com.stripe.model.Refund;
+import com.stripe.model.StripeCollection;
+import com.stripe.model.StripeObject;
 import com.stripe.net.RequestOptions;
 import com.stripe.param.DisputeListParams;
 import com.stripe.param.EventListParams;
@@ -8,7 +11,7 @@ import com.stripe.param.PaymentIntentConfirmParams;
 import com.stripe.param.PaymentIntentCreateParams;
 import com.stripe.param.PaymentIntentRetrieveParams;
 import com.stripe.param.RefundCreateParams;
-import com.winemall.contracts.OrderId;
+import com.stripe.param.RefundListParams;
 import com.winemall.order.orders.core.payments.Charge;
 import com.winemall.order.orders.core.payments.PaymentMode;
 import com.winemall.order.orders.core.payments.PaymentProvider;
@@ -20,15 +23,18 @@ import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.installation.InvalidSettingException;
 import com.winemall.settings.installation.Providers;
 import com.winemall.settings.installation.ShopUrl;
+import com.winemall.settings.payment.OnlineMethod;
 import com.winemall.starter.secret.Secret;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +53,7 @@ import org.springframework.stereotype.Component;
 class StripeProvider implements PaymentProvider {
 
     private static final String SETTINGS = "winemall.payments.stripe.";
-    private static final long EVENTS_MAX = 100;
+    private static final long PAGE_SIZE_MAX = 100;
 
     private final StripeApiClient client;
     private final String shop;
@@ -55,6 +61,7 @@ class StripeProvider implements PaymentProvider {
     private final String webhookSecret;
     private final Supplier<PaymentMode> mode;
     private final CurrentSettings currentSettings;
+    private final Purchase.Lookup purchases;
     private final Clock clock;
 
     /// @throws InvalidSettingException if a setting without a default is missing, or does not suit
@@ -64,10 +71,12 @@ class StripeProvider implements PaymentProvider {
             ShopUrl shop,
             CurrentSettings currentSettings,
             Supplier<PaymentMode> mode,
+            Purchase.Lookup purchases,
             ProviderGuard guard,
             Clock clock) {
         this.mode = mode;
         this.currentSettings = currentSettings;
+        this.purchases = purchases;
         this.clock = clock;
         this.shop =
                 InvalidSettingException.require(
@@ -105,7 +114,7 @@ class StripeProvider implements PaymentProvider {
     /// Sends the browser to a page of the shop, because only Stripe's script can ask for the card.
     @Override
     public BeginResponse begin(Charge charge, URI returnTo) {
-        var methods = methods();
+        var methods = methodsFor(charge);
         return new PaymentPage(
                 URI.create("/pay/" + charge.orderId()),
                 Map.of(
@@ -123,7 +132,15 @@ class StripeProvider implements PaymentProvider {
                         methods.captureMethod().getValue()));
     }
 
-    private StripeMethods methods() {
+    private StripeMethods methodsFor(Charge charge) {
+        var methods = methodsOfShop();
+        return methods.offered().contains(OnlineMethod.KLARNA)
+                        && purchases.of(charge.orderId()).shipsLate(clock.instant())
+                ? methods.withoutKlarna()
+                : methods;
+    }
+
+    private StripeMethods methodsOfShop() {
         return new StripeMethods(
                 currentSettings.get().paymentMethods().onlineMethodsIn(mode.get().currency()));
     }
@@ -162,18 +179,18 @@ class StripeProvider implements PaymentProvider {
     private PaymentIntent cancelIfOutdated(PaymentIntent earlier, Charge charge) {
         var isSame =
                 earlier.getAmount() == amountOf(charge) && earlier.getCurrency().equals(currency());
-        return isSame && !lacksOfferedMethod(earlier)
+        return isSame && !hasOtherMethods(earlier, charge)
                 ? earlier
                 : cancel(Lane.OTHER, earlier.getId());
     }
 
-    /// Returns whether the merchant has added a method since this PaymentIntent was created. One
+    /// Returns whether the offered methods have changed since this PaymentIntent was created. One
     /// that the customer is approving, or has approved, is kept.
-    private boolean lacksOfferedMethod(PaymentIntent intent) {
+    private boolean hasOtherMethods(PaymentIntent intent, Charge charge) {
         var allowed = intent.getAllowedPaymentMethodTypes();
         return intent.getStatus().equals("requires_payment_method")
                 && allowed != null
-                && !allowed.containsAll(methods().types());
+                && !Set.copyOf(allowed).equals(Set.copyOf(methodsFor(charge).types()));
     }
 
     private String create(Charge charge) {
@@ -186,15 +203,15 @@ class StripeProvider implements PaymentProvider {
                                         + " "
                                         + charge.orderId().number())
                         .putMetadata(StripeEventParser.ORDER, charge.orderId().toString());
-        methods().applyTo(params);
+        methodsFor(charge).applyTo(params);
         var key = key(charge.orderId() + "/payment/" + charge.attempt());
         return client.send(
                         Lane.CREATE, stripe -> stripe.paymentIntents().create(params.build(), key))
                 .getId();
     }
 
-    /// @param token a payment method of the customer's browser; or the id of a PaymentIntent, if
-    ///   the customer comes back from the bank's page
+    /// @param token a confirmation token or a payment method from the customer's browser; or the id
+    ///   of a PaymentIntent, if the customer comes back from the bank's page
     @Override
     public Authorization authorize(Charge charge, PaymentToken token) {
         try {
@@ -236,18 +253,32 @@ class StripeProvider implements PaymentProvider {
         };
     }
 
-    private PaymentIntent confirm(Charge charge, String paymentMethod) {
+    private PaymentIntent confirm(Charge charge, String token) {
         var id = idOf(charge);
-        var confirmation =
-                PaymentIntentConfirmParams.builder()
-                        .setPaymentMethod(paymentMethod)
-                        .setReturnUrl(shop + "/pay/" + charge.orderId())
-                        .build();
+        var confirmation = confirmation(charge, token);
         // Without the key, a retry would send a declined card to the bank again, or restart 3-D
         // Secure. Capturing and cancelling need none, because an intent allows each only once.
         var key = key(id + "/confirm/" + charge.attempt());
         return client.intent(
                 Lane.CONFIRM, stripe -> stripe.paymentIntents().confirm(id, confirmation, key));
+    }
+
+    private PaymentIntentConfirmParams confirmation(Charge charge, String token) {
+        var params =
+                PaymentIntentConfirmParams.builder()
+                        .setReturnUrl(shop + "/pay/" + charge.orderId());
+        if (token.startsWith("ctoken_")) {
+            // By default, such a token leaves 3-D Secure to Stripe.js instead of a redirect.
+            params.setConfirmationToken(token).setUseStripeSdk(false);
+        } else {
+            params.setPaymentMethod(token);
+        }
+        if (methodsOfShop().needPurchase()) {
+            purchases
+                    .of(charge.orderId())
+                    .applyTo(params, mode.get().currency(), currentSettings.get().language());
+        }
+        return params.build();
     }
 
     private static Authorization authorization(PaymentIntent intent) {
@@ -341,7 +372,9 @@ class StripeProvider implements PaymentProvider {
         try {
             return Optional.ofNullable(charge.reference())
                     .flatMap(id -> retrieve(Lane.BACKGROUND, id))
-                    .map(intent -> StripeResponseMapper.intent(intent, disputesOf(intent)))
+                    .map(intent ->
+                            StripeResponseMapper.intent(
+                                    intent, refundsOf(intent), disputesOf(intent)))
                     .orElseGet(IntentNotFound::new);
         } catch (StripeApiClient.CallFailedException e) {
             return new Unknown(e.reason());
@@ -363,6 +396,27 @@ class StripeProvider implements PaymentProvider {
         }
     }
 
+    /// A charge embeds only its ten latest refunds.
+    private List<Refund> refundsOf(PaymentIntent intent) {
+        var paid = intent.getLatestChargeObject();
+        if (paid == null) {
+            return List.of();
+        }
+        StripeCollection<Refund> page = paid.getRefunds();
+        var refunds = new ArrayList<>(page.getData());
+        while (page.getHasMore()) {
+            var params =
+                    RefundListParams.builder()
+                            .setPaymentIntent(intent.getId())
+                            .setStartingAfter(refunds.getLast().getId())
+                            .setLimit(PAGE_SIZE_MAX)
+                            .build();
+            page = client.send(Lane.BACKGROUND, stripe -> stripe.refunds().list(params));
+            refunds.addAll(page.getData());
+        }
+        return List.copyOf(refunds);
+    }
+
     private List<com.stripe.model.Dispute> disputesOf(PaymentIntent intent) {
         var paid = intent.getLatestChargeObject();
         if (paid == null || !paid.getDisputed()) {
@@ -380,9 +434,12 @@ class StripeProvider implements PaymentProvider {
     private Optional<PaymentIntent> retrieve(Lane lane, String id) {
         var params =
                 PaymentIntentRetrieveParams.builder().addExpand("latest_charge.refunds").build();
+        return retrieve(lane, stripe -> stripe.paymentIntents().retrieve(id, params));
+    }
+
+    private <T> Optional<T> retrieve(Lane lane, StripeApiClient.Call<T> call) {
         try {
-            return Optional.of(
-                    client.send(lane, stripe -> stripe.paymentIntents().retrieve(id, params)));
+            return Optional.of(client.send(lane, call));
         } catch (StripeApiClient.CallFailedException e) {
             if (e.isMissing()) {
                 return Optional.empty();
@@ -406,7 +463,7 @@ class StripeProvider implements PaymentProvider {
                 EventListParams.builder()
                         .addAllType(StripeEventParser.LEDGER_EVENTS)
                         .setCreated(created)
-                        .setLimit(EVENTS_MAX)
+                        .setLimit(PAGE_SIZE_MAX)
                         .setStartingAfter(cursor)
                         .build();
         try {
@@ -420,7 +477,8 @@ class StripeProvider implements PaymentProvider {
                     objects.stream()
                             .flatMap(it -> StripeEventParser.disputedIntentId(it).stream())
                             .distinct()
-                            .flatMap(id -> orderOf(id).stream())
+                            .flatMap(id ->
+                                    StripeEventParser.orderOfIntent(id, this::jsonOf).stream())
                             .collect(Collectors.toSet()),
                     events.getHasMore() ? events.getData().getLast().getId() : null);
         } catch (StripeApiClient.CallFailedException e) {
@@ -430,22 +488,24 @@ class StripeProvider implements PaymentProvider {
 
     @Override
     public ProviderWebhook parseWebhook(Map<String, String> headers, byte[] body) {
-        return StripeEventParser.read(headers, body, webhookSecret, clock, this::aboutIntent);
-    }
-
-    private Optional<OrderId> orderOf(String intentId) {
-        return retrieve(Lane.BACKGROUND, intentId)
-                .map(intent -> intent.getMetadata().get(StripeEventParser.ORDER))
-                .flatMap(StripeEventParser::orderId);
-    }
-
-    private ProviderWebhook aboutIntent(String id) {
         try {
-            return orderOf(id)
-                    .<ProviderWebhook>map(order -> new PaymentUpdated(order, null))
-                    .orElseGet(Irrelevant::new);
+            return StripeEventParser.read(headers, body, webhookSecret, clock, this::jsonOf);
         } catch (StripeApiClient.CallFailedException e) {
             return new Unknown(e.reason());
         }
+    }
+
+    private Optional<String> jsonOf(String type, String id) {
+        StripeApiClient.Call<StripeObject> call =
+                switch (type) {
+                    case "payment_intent" -> stripe -> stripe.paymentIntents().retrieve(id);
+                    case "charge" -> stripe -> stripe.charges().retrieve(id);
+                    case "refund" -> stripe -> stripe.refunds().retrieve(id);
+                    case "dispute" -> stripe -> stripe.disputes().retrieve(id);
+                    default -> null;
+                };
+        return call == null
+                ? Optional.empty()
+                : retrieve(Lane.BACKGROUND, call).map(it -> it.getLastResponse().body());
     }
 }

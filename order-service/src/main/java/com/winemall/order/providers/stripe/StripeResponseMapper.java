@@ -28,8 +28,12 @@ final class StripeResponseMapper {
 
     private StripeResponseMapper() {}
 
-    /// @param intent the PaymentIntent, with its latest charge and that charge's refunds expanded
-    static IntentLookup intent(PaymentIntent intent, List<com.stripe.model.Dispute> disputes) {
+    /// @param intent the PaymentIntent, with its latest charge expanded
+    /// @param allRefunds that charge's refunds, newest first
+    static IntentLookup intent(
+            PaymentIntent intent,
+            List<Refund> allRefunds,
+            List<com.stripe.model.Dispute> disputes) {
         var intentStatus = StripeEventParser.intentStatus(intent.getStatus()).orElse(null);
         if (intentStatus == null) {
             return intent.getStatus().equals("processing")
@@ -42,7 +46,7 @@ final class StripeResponseMapper {
         long refunded = paid == null ? 0 : paid.getAmountRefunded();
         Map<String, RefundResponse> refunds = new HashMap<>();
         if (paid != null) {
-            for (var refund : paid.getRefunds().getData()) {
+            for (var refund : allRefunds) {
                 var name = refund.getMetadata() == null ? null : refund.getMetadata().get(PART);
                 if (name != null) {
                     refunds.putIfAbsent(name, refundResponse(refund));

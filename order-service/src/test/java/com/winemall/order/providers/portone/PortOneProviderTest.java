@@ -34,6 +34,7 @@ import com.winemall.order.orders.core.payments.PaymentProvider.PaymentPage;
 import com.winemall.order.orders.core.payments.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.payments.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.payments.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.payments.PaymentProvider.Unreadable;
 import com.winemall.order.orders.core.payments.PaymentProvider.Voided;
 import com.winemall.order.orders.core.payments.PaymentToken;
 import com.winemall.order.providers.client.TestGuard;
@@ -51,7 +52,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -416,10 +416,17 @@ class PortOneProviderTest {
 
     @Test
     void webhooks_about_something_else_are_ignored() throws Exception {
-        for (var body : List.of("{\"type\": \"BillingKey.Issued\", \"data\": {}}", "no json")) {
-            assertThat(provider.parseWebhook(signed(body), body.getBytes(UTF_8)))
-                    .isEqualTo(new Irrelevant());
-        }
+        var body = "{\"type\": \"BillingKey.Issued\", \"data\": {}}";
+
+        assertThat(provider.parseWebhook(signed(body), body.getBytes(UTF_8)))
+                .isEqualTo(new Irrelevant());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no json", "{\"payment_id\": \"1\", \"status\": \"Paid\"}"})
+    void a_webhook_of_another_version_is_unreadable(String body) throws Exception {
+        assertThat(provider.parseWebhook(signed(body), body.getBytes(UTF_8)))
+                .isEqualTo(new Unreadable());
     }
 
     @ParameterizedTest

@@ -45,6 +45,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -106,6 +107,17 @@ class StripeContractTest {
                 .isEqualTo(new Refunded());
         assertMoney(charge, IntentStatus.RETURNED, TOTAL);
         assertThat(find(charge).refunds()).containsOnlyKeys("first", "rest");
+    }
+
+    @Test
+    void all_refunds_are_found_although_a_charge_embeds_only_ten() {
+        var charge = authorised();
+        stripe.capture(charge);
+        var names = IntStream.range(0, 12).mapToObj(it -> "bottle-" + it).toList();
+
+        names.forEach(name -> stripe.refund(charge, new RefundRequest(name, 100, TOTAL)));
+
+        assertThat(find(charge).refunds()).containsOnlyKeys(names);
     }
 
     @Test
@@ -258,6 +270,7 @@ class StripeContractTest {
                 new ShopUrl("https://example.com"),
                 () -> shop,
                 () -> MODE,
+                _ -> TestPurchases.DELIVERY,
                 TestGuard.of(Duration.ofSeconds(30), new SimpleMeterRegistry()),
                 Clock.systemUTC());
     }

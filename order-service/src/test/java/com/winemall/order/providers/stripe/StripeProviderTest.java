@@ -25,7 +25,6 @@ import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.payments.PaymentProvider.Intent;
 import com.winemall.order.orders.core.payments.PaymentProvider.IntentNotFound;
 import com.winemall.order.orders.core.payments.PaymentProvider.IntentStatus;
-import com.winemall.order.orders.core.payments.PaymentProvider.Irrelevant;
 import com.winemall.order.orders.core.payments.PaymentProvider.LedgerEntry;
 import com.winemall.order.orders.core.payments.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.payments.PaymentProvider.Opened;
@@ -33,6 +32,7 @@ import com.winemall.order.orders.core.payments.PaymentProvider.PaymentPage;
 import com.winemall.order.orders.core.payments.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.payments.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.payments.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.payments.PaymentProvider.Unreadable;
 import com.winemall.order.orders.core.payments.PaymentProvider.Voided;
 import com.winemall.order.orders.core.payments.PaymentToken;
 import com.winemall.order.providers.client.TestGuard;
@@ -54,12 +54,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The responses have the fields of Stripe's public OpenAPI description (`stripe/openapi`, its
@@ -84,6 +86,7 @@ class StripeProviderTest {
     @AutoClose private final ScriptedServer stripe = new ScriptedServer();
     private final TestClock clock = new TestClock(Instant.parse("2026-12-20T08:05:00Z"));
     private ShopSettings shop = InitialSettings.of(Map.of("winemall.shop.name", "Cave"));
+    private Purchase purchase = TestPurchases.DELIVERY;
     private final PaymentProvider provider = provider("pk_live_1", LONG_TIMEOUT);
 
     @BeforeEach
@@ -109,7 +112,9 @@ class StripeProviderTest {
                         "capture_method=manual",
                         "allowed_payment_method_types[0]=card",
                         "metadata[order_id]=" + ORDER);
-        assertThat(stripe.requests().getLast().body()).contains("payment_method=pm_1");
+        assertThat(stripe.requests().getLast().body())
+                .contains("payment_method=pm_1")
+                .doesNotContain("shipping", "amount_details");
     }
 
     @Test
@@ -162,6 +167,93 @@ class StripeProviderTest {
         assertThat(stripe.requests())
                 .extracting(ScriptedServer.Request::line)
                 .containsExactly(LOOKUP, CANCEL, CREATE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PAYPAL", "KLARNA"})
+    void paypal_and_klarna_get_the_address_and_lines_that_add_up(OnlineMethod method) {
+        offer(method);
+        stripe.respond(CONFIRM, 200, intent("requires_capture", ""));
+
+        provider.authorize(new Charge(ORDER, 5_000, 1, "pi_1"), CARD);
+
+        assertThat(stripe.requests().getLast().body().split("&"))
+                .filteredOn(it -> it.startsWith("shipping") || it.startsWith("amount_details"))
+                .containsExactlyInAnyOrder(
+                        "shipping[name]=Jenny+Rosen",
+                        "shipping[address][line1]=Weinweg+1",
+                        "shipping[address][line2]=",
+                        "shipping[address][postal_code]=10115",
+                        "shipping[address][city]=Berlin",
+                        "shipping[address][country]=DE",
+                        "amount_details[enforce_arithmetic_validation]=false",
+                        "amount_details[line_items][0][product_name]=Riesling",
+                        "amount_details[line_items][0][quantity]=3",
+                        "amount_details[line_items][0][unit_cost]=1000",
+                        "amount_details[line_items][0][discount_amount]=500",
+                        "amount_details[line_items][1][product_name]=Rioja",
+                        "amount_details[line_items][1][quantity]=1",
+                        "amount_details[line_items][1][unit_cost]=1900",
+                        "amount_details[shipping][amount]=600");
+    }
+
+    @Test
+    void a_pick_up_removes_the_address_of_an_earlier_attempt() {
+        offer(OnlineMethod.PAYPAL);
+        purchase = new Purchase(purchase.bill(), null, null);
+        stripe.respond(CONFIRM, 200, intent("requires_capture", ""));
+
+        provider.authorize(CHARGE, CARD);
+
+        assertThat(stripe.requests().getLast().body().split("&")).contains("shipping=");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PAYPAL, 1, paypal", "PAYPAL, 0, 'klarna,paypal'", "KLARNA, 1, card"})
+    void klarna_is_not_offered_for_an_order_that_ships_later(
+            OnlineMethod other, int days, String offered) {
+        offer(Stream.of(OnlineMethod.KLARNA, other).distinct().toArray(OnlineMethod[]::new));
+        postponeBy(days);
+
+        var page = (PaymentPage) provider.begin(UNOPENED, URI.create("https://shop.example"));
+
+        assertThat(page.parameters()).containsEntry("paymentMethodTypes", offered);
+    }
+
+    @Test
+    void a_postponement_replaces_an_unused_payment_intent_that_allows_klarna() {
+        offer(OnlineMethod.CARD, OnlineMethod.KLARNA);
+        postponeBy(30);
+        var allowed = "\"allowed_payment_method_types\": [\"card\", \"klarna\"],";
+        stripe.respond(LOOKUP, 200, intent("requires_payment_method", allowed));
+        stripe.respond(CANCEL, 200, intent("canceled", ""));
+
+        provider.open(CHARGE, CARD);
+
+        assertThat(stripe.requests())
+                .extracting(ScriptedServer.Request::line)
+                .containsExactly(LOOKUP, CANCEL, CREATE);
+        assertThat(stripe.requests().getLast().body()).doesNotContain("klarna");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "payment_intent,            500, api_error,        Unknown",
+        "payment_intent,            404, resource_missing, Irrelevant",
+        "v2.core.event_destination, 500, api_error,        Irrelevant"
+    })
+    void a_thin_event_is_sent_again_only_if_its_payment_cannot_be_retrieved_now(
+            String type, int status, String code, String meaning) throws Exception {
+        stripe.respond(LOOKUP, status, error(code, "null"));
+        var thin =
+                """
+                {"object": "v2.core.event", "related_object": {"id": "pi_1", "type": "%s"}}\
+                """
+                        .formatted(type);
+
+        var webhook = provider.parseWebhook(signed(thin), thin.getBytes(UTF_8));
+
+        assertThat(webhook.getClass().getSimpleName()).isEqualTo(meaning);
     }
 
     @Test
@@ -611,7 +703,7 @@ class StripeProviderTest {
         assertThat(provider.parseWebhook(signed(refunded), refunded.getBytes(UTF_8)))
                 .isEqualTo(new PaymentUpdated(ORDER, null));
         assertThat(provider.parseWebhook(signed("{}"), "{}".getBytes(UTF_8)))
-                .isEqualTo(new Irrelevant());
+                .isEqualTo(new Unreadable());
         assertThat(provider.parseWebhook(signed("{}"), refunded.getBytes(UTF_8)))
                 .isEqualTo(new BadSignature());
         assertThat(provider.parseWebhook(Map.of(), refunded.getBytes(UTF_8)))
@@ -623,6 +715,11 @@ class StripeProviderTest {
         assertThatThrownBy(() -> provider(null, LONG_TIMEOUT))
                 .isInstanceOf(InvalidSettingException.class)
                 .hasMessage("winemall.payments.stripe.publishable-key is not set");
+    }
+
+    private void postponeBy(int days) {
+        var until = clock.instant().plus(Duration.ofDays(days));
+        purchase = new Purchase(purchase.bill(), purchase.address(), until);
     }
 
     private void offer(OnlineMethod... methods) {
@@ -711,6 +808,7 @@ class StripeProviderTest {
                 new ShopUrl("https://shop.example"),
                 () -> shop,
                 () -> mode,
+                _ -> purchase,
                 TestGuard.of(timeLimit, new SimpleMeterRegistry()),
                 clock);
     }

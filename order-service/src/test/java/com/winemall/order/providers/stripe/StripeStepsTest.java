@@ -3,8 +3,10 @@ package com.winemall.order.providers.stripe;
 import static com.winemall.order.Concurrently.atOnce;
 import static com.winemall.order.providers.InMemoryPaymentProvider.WON;
 import static com.winemall.order.providers.stripe.StripeStub.ACCEPTED_CARD;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.stripe.net.Webhook;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.orders.core.payments.Charge;
@@ -16,6 +18,7 @@ import com.winemall.order.orders.core.payments.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.payments.PaymentProvider.Declined;
 import com.winemall.order.orders.core.payments.PaymentProvider.Disputed;
 import com.winemall.order.orders.core.payments.PaymentProvider.NotProcessed;
+import com.winemall.order.orders.core.payments.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.payments.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.payments.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.payments.PaymentStatus;
@@ -40,6 +43,8 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The steps of payments and refunds, through the adapter and against [StripeStub].
 class StripeStepsTest {
@@ -130,6 +135,51 @@ class StripeStepsTest {
         assertThat(provider.ledger(NOW, NOW, null).disputed()).containsExactly(ORDER);
     }
 
+    @Test
+    void a_confirmation_token_pays_and_3d_secure_is_still_a_redirect() {
+        assertThat(pay(ORDER, stripe.confirmationToken(StripeStub.THREE_D_SECURE_CARD)))
+                .isInstanceOf(ActionRequired.class);
+
+        assertThat(pay(ORDER, stripe.confirmationToken(ACCEPTED_CARD)))
+                .isInstanceOf(Authorized.class);
+    }
+
+    @Test
+    void a_confirmation_token_that_is_sent_again_pays_once() {
+        var token = stripe.confirmationToken(ACCEPTED_CARD);
+        pay(ORDER, token);
+
+        assertThat(pay(ORDER, token)).isInstanceOf(Authorized.class);
+        assertThat(stripe.authorizations()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "v1.payment_intent.amount_capturable_updated, payment_intent, true",
+        "v1.payment_intent.succeeded,                 payment_intent, true",
+        "v1.payment_intent.canceled,                  payment_intent, false",
+        "v1.charge.refunded,                          charge,         false",
+        "v1.refund.failed,                            refund,         false",
+        "v1.charge.dispute.created,                   dispute,        false"
+    })
+    void a_thin_event_leads_to_its_order(String type, String object, boolean isApproval)
+            throws Exception {
+        pay(ORDER, ACCEPTED_CARD);
+        provider.capture(attempts.of(ORDER).charge());
+        refund();
+        stripe.dispute(ORDER, "needs_response");
+        var event = stripe.thinEvent(type, object, ORDER);
+        var signature =
+                Webhook.Signature.generateSignatureHeader(
+                        event, "whsec_1", Instant.now().getEpochSecond());
+
+        var webhook =
+                provider.parseWebhook(Map.of("stripe-signature", signature), event.getBytes(UTF_8));
+
+        var intent = new PaymentToken(Objects.requireNonNull(attempts.of(ORDER).reference()));
+        assertThat(webhook).isEqualTo(new PaymentUpdated(ORDER, isApproval ? intent : null));
+    }
+
     private Authorization pay(OrderId order, String token) {
         return new PaymentSteps(provider, attempts, WON, () -> NOW)
                 .authorizeOrRecover(attempts.start(order, token));
@@ -153,6 +203,7 @@ class StripeStepsTest {
                 new ShopUrl("https://shop.example"),
                 () -> shop,
                 () -> WON,
+                _ -> TestPurchases.DELIVERY,
                 TestGuard.of(Duration.ofSeconds(10), new SimpleMeterRegistry()),
                 Clock.systemUTC());
     }

@@ -1,6 +1,7 @@
 package com.winemall.order.providers.stripe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.toMap;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -27,7 +28,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// An in-memory stub of Stripe: PaymentIntents, refunds, disputes, idempotency keys and the rate
 /// limits of live mode. [StripeContractTest] holds it and Stripe to the same behaviour. Limits,
-/// server errors and disputes follow Stripe's documentation alone.
+/// server errors, disputes, thin events and confirmation tokens follow Stripe's documentation
+/// alone.
 public final class StripeStub implements AutoCloseable {
 
     // Stripe's test payment methods, from https://docs.stripe.com/testing.
@@ -42,6 +44,7 @@ public final class StripeStub implements AutoCloseable {
     public static final String LOOKUP = "GET /v1/payment_intents/{id}";
 
     private static final String REDIRECT_METHOD = "pm_redirect_";
+    private static final int PAGE_SIZE = 10;
 
     // Requests per second, from https://docs.stripe.com/rate-limits.
     private static final int ACCOUNT_RATE = 100;
@@ -49,6 +52,9 @@ public final class StripeStub implements AutoCloseable {
 
     private final Map<String, ObjectNode> intents = new HashMap<>();
     private final Map<String, ObjectNode> disputesByIntent = new HashMap<>();
+    private final Map<String, List<ObjectNode>> refundsByIntent = new HashMap<>();
+    private final Map<String, ObjectNode> retrievable = new HashMap<>();
+    private final Map<String, String> methodsByUnusedToken = new HashMap<>();
     private final Map<String, Response> responsesByKey = new HashMap<>();
     private final List<Arrival> admitted = new ArrayList<>();
     private final List<String> authorizedIntents = new ArrayList<>();
@@ -61,8 +67,9 @@ public final class StripeStub implements AutoCloseable {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 256);
         server.setExecutor(Thread::startVirtualThread);
         server.createContext("/v1/payment_intents", exchange -> serve(exchange, this::route));
-        server.createContext("/v1/refunds", exchange -> serve(exchange, this::refund));
-        server.createContext("/v1/disputes", exchange -> serve(exchange, this::listDisputes));
+        server.createContext("/v1/refunds", exchange -> serve(exchange, this::refunds));
+        server.createContext("/v1/charges", exchange -> serve(exchange, this::retrieve));
+        server.createContext("/v1/disputes", exchange -> serve(exchange, this::disputes));
         server.createContext("/v1/events", exchange -> serve(exchange, this::listDisputeEvents));
         server.createContext(
                 "/v1/payment_methods", exchange -> serve(exchange, StripeStub::createMethod));
@@ -93,7 +100,7 @@ public final class StripeStub implements AutoCloseable {
         var id = intent.get("id").asString();
         intent.withObject("/latest_charge").put("disputed", true);
         disputesByIntent
-                .computeIfAbsent(id, _ -> resource("dispute", "du_"))
+                .computeIfAbsent(id, _ -> stored("dispute", "du_"))
                 .put("payment_intent", id)
                 .put("amount", intent.get("amount").asLong())
                 .put("currency", intent.get("currency").asString())
@@ -102,6 +109,44 @@ public final class StripeStub implements AutoCloseable {
                 .put("status", status)
                 .put("is_charge_refundable", status.startsWith("warning_"))
                 .putObject("evidence_details");
+    }
+
+    /// Returns the single-use token that Stripe.js creates from the customer's input.
+    synchronized String confirmationToken(String paymentMethod) {
+        var token = "ctoken_" + UUID.randomUUID();
+        methodsByUnusedToken.put(token, paymentMethod);
+        return token;
+    }
+
+    /// Returns the body of a thin event, which only names the order's object of this type.
+    synchronized String thinEvent(String type, String objectType, OrderId order) {
+        var intent = intentOf(order);
+        var id = intent.get("id").asString();
+        var object =
+                Stream.concat(
+                                Stream.of(intent),
+                                retrievable.values().stream()
+                                        .filter(it ->
+                                                it.get("payment_intent").asString().equals(id)))
+                        .filter(it -> it.get("object").asString().equals(objectType))
+                        .findAny()
+                        .orElseThrow();
+        var objectId = object.get("id").asString();
+        var event = resource("v2.core.event", "evt_").put("type", type);
+        event.putObject("related_object")
+                .put("id", objectId)
+                .put("type", objectType)
+                .put("url", "/v1/%ss/%s".formatted(objectType, objectId));
+        return event.toString();
+    }
+
+    /// Returns the delivery address and the line items that Stripe passes on to PayPal or Klarna,
+    /// as form fields.
+    synchronized Map<String, String> purchaseOf(OrderId order) {
+        return intentOf(order)
+                .path("purchase")
+                .propertyStream()
+                .collect(toMap(Map.Entry::getKey, it -> it.getValue().asString()));
     }
 
     /// Returns the status of the PaymentIntent behind each authorisation of a card.
@@ -159,7 +204,15 @@ public final class StripeStub implements AutoCloseable {
                 && admitted.add(new Arrival(endpoint, now));
     }
 
-    private Response listDisputes(Request request) {
+    private Response retrieve(Request request) {
+        var found = retrievable.get(request.path().getFirst());
+        return found == null ? Response.error(404, "resource_missing", null) : Response.ok(found);
+    }
+
+    private Response disputes(Request request) {
+        if (!request.path().isEmpty()) {
+            return retrieve(request);
+        }
         return Response.list(
                 Stream.ofNullable(disputesByIntent.get(request.field("payment_intent"))));
     }
@@ -188,7 +241,7 @@ public final class StripeStub implements AutoCloseable {
         var status = intent.get("status").asString();
         return switch (path.getLast() + " " + status) {
             case "confirm requires_payment_method", "confirm requires_action" ->
-                    confirm(intent, request.field("payment_method"));
+                    confirm(intent, request);
             case "capture requires_capture" -> Response.ok(intent.put("status", "succeeded"));
             case "cancel requires_payment_method",
                     "cancel requires_action",
@@ -239,7 +292,33 @@ public final class StripeStub implements AutoCloseable {
         return Response.ok(intent.put("status", "requires_action"));
     }
 
-    private Response confirm(ObjectNode intent, String card) {
+    /// A confirmation token leaves 3-D Secure to Stripe.js, unless the request says otherwise.
+    private Response confirm(ObjectNode intent, Request request) {
+        var token = request.form().get("confirmation_token");
+        var method =
+                token == null
+                        ? request.field("payment_method")
+                        : methodsByUnusedToken.remove(token);
+        if (method == null) {
+            return Response.error(400, "payment_intent_confirmation_token_invalid", null);
+        }
+        var purchase = intent.withObjectProperty("purchase");
+        request.form()
+                .forEach((name, value) -> {
+                    if (value.isEmpty()) {
+                        purchase.remove(
+                                purchase.propertyNames().stream()
+                                        .filter(it -> it.startsWith(name + "["))
+                                        .toList());
+                    } else if (name.startsWith("shipping") || name.startsWith("amount_details")) {
+                        purchase.put(name, value);
+                    }
+                });
+        var usesSdk = request.form().getOrDefault("use_stripe_sdk", String.valueOf(token != null));
+        return confirm(intent, method, Boolean.parseBoolean(usesSdk));
+    }
+
+    private Response confirm(ObjectNode intent, String card, boolean usesSdk) {
         intent.remove(List.of("last_payment_error", "next_action"));
         if (card.startsWith(REDIRECT_METHOD)) {
             return redirect(intent, card.substring(REDIRECT_METHOD.length()));
@@ -258,7 +337,8 @@ public final class StripeStub implements AutoCloseable {
                         402, "card_declined", intent.put("status", "requires_payment_method"));
             }
             case THREE_D_SECURE_CARD -> {
-                intent.withObject("/next_action/redirect_to_url")
+                intent.withObject(
+                                "/next_action/" + (usesSdk ? "use_stripe_sdk" : "redirect_to_url"))
                         .put("url", "https://hooks.stripe.com/3d_secure_2/" + UUID.randomUUID());
                 yield Response.ok(intent.put("status", "requires_action"));
             }
@@ -268,8 +348,10 @@ public final class StripeStub implements AutoCloseable {
 
     private Response authorize(ObjectNode intent) {
         authorizedIntents.add(intent.get("id").asString());
-        var charge = resource("charge", "ch_").put("disputed", false).put("amount_refunded", 0);
-        charge.putObject("refunds").put("object", "list").putArray("data");
+        var charge = stored("charge", "ch_").put("disputed", false).put("amount_refunded", 0);
+        charge.put("payment_intent", intent.get("id").asString());
+        charge.set("metadata", intent.get("metadata"));
+        charge.set("refunds", page(List.of(), PAGE_SIZE));
         intent.set("latest_charge", charge);
         boolean isManual =
                 intent.at("/payment_method_options/card/capture_method")
@@ -278,6 +360,28 @@ public final class StripeStub implements AutoCloseable {
         return Response.ok(intent.put("status", isManual ? "requires_capture" : "succeeded"));
     }
 
+    private Response refunds(Request request) {
+        if (!request.path().isEmpty()) {
+            return retrieve(request);
+        }
+        return request.form().containsKey("amount") ? refund(request) : listRefunds(request);
+    }
+
+    private Response listRefunds(Request request) {
+        var all = refundsByIntent.getOrDefault(request.field("payment_intent"), List.of());
+        int start = all.indexOf(retrievable.get(request.form().get("starting_after"))) + 1;
+        var limit = request.form().getOrDefault("limit", String.valueOf(PAGE_SIZE));
+        return Response.ok(page(all.subList(start, all.size()), Integer.parseInt(limit)));
+    }
+
+    private static ObjectNode page(List<ObjectNode> resources, int limit) {
+        var list = JsonMapper.shared().createObjectNode().put("object", "list");
+        list.put("has_more", resources.size() > limit);
+        resources.stream().limit(limit).forEach(list.putArray("data")::add);
+        return list;
+    }
+
+    /// A charge embeds only its ten latest refunds.
     private Response refund(Request request) {
         var intent = intent(request.field("payment_intent"));
         var charge = intent.withObject("/latest_charge");
@@ -289,9 +393,14 @@ public final class StripeStub implements AutoCloseable {
         if (refunded > intent.get("amount").asLong()) {
             return Response.error(400, "amount_too_large", intent);
         }
-        var refund = resource("refund", "re_").put("status", "succeeded");
-        refund.putObject("metadata").put("part", request.field("metadata[part]"));
-        charge.put("amount_refunded", refunded).withArray("/refunds/data").add(refund);
+        var id = request.field("payment_intent");
+        var refund = stored("refund", "re_").put("status", "succeeded").put("payment_intent", id);
+        refund.putObject("metadata")
+                .put("part", request.field("metadata[part]"))
+                .put("order_id", request.field("metadata[order_id]"));
+        var newestFirst = refundsByIntent.computeIfAbsent(id, _ -> new ArrayList<>());
+        newestFirst.addFirst(refund);
+        charge.put("amount_refunded", refunded).set("refunds", page(newestFirst, PAGE_SIZE));
         return Response.ok(refund);
     }
 
@@ -302,8 +411,14 @@ public final class StripeStub implements AutoCloseable {
     private ObjectNode intentOf(OrderId order) {
         return intents.values().stream()
                 .filter(it -> it.at("/metadata/order_id").asString().equals(order.toString()))
-                .findAny()
+                .min(comparing(it -> it.get("status").asString().equals("canceled")))
                 .orElseThrow();
+    }
+
+    private ObjectNode stored(String type, String idPrefix) {
+        var resource = resource(type, idPrefix);
+        retrievable.put(resource.get("id").asString(), resource);
+        return resource;
     }
 
     private static ObjectNode resource(String type, String idPrefix) {
@@ -346,9 +461,7 @@ public final class StripeStub implements AutoCloseable {
                 new Response(500, "{\"error\": {\"type\": \"api_error\"}}");
 
         static Response list(Stream<ObjectNode> resources) {
-            var list = JsonMapper.shared().createObjectNode().put("object", "list");
-            resources.forEach(list.put("has_more", false).putArray("data")::add);
-            return ok(list);
+            return ok(page(resources.toList(), Integer.MAX_VALUE));
         }
 
         static Response ok(ObjectNode resource) {

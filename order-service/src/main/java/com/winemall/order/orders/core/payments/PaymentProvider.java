@@ -372,6 +372,9 @@ public interface PaymentProvider {
     /// The webhook is not about a payment of this shop, or reports a change that needs no action.
     record Irrelevant() implements ProviderWebhook {}
 
+    /// The signature is valid, but the body has no known format, so the endpoint is set up wrongly.
+    record Unreadable() implements ProviderWebhook {}
+
     record BadSignature() implements ProviderWebhook {}
 
     /// The status of an [Intent].
