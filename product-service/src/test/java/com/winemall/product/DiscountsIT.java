@@ -117,6 +117,19 @@ class DiscountsIT {
     }
 
     @Test
+    void a_reduction_of_one_bottle_for_everyone_has_to_be_a_price_change() {
+        var forMembers = rule(Map.of("minimumBottles", 1, "groupId", UUID.randomUUID()));
+        var path = RULES + "/" + send(POST, RULES, admin, forMembers, 201).get("id").asString();
+        var forEveryone = rule(Map.of("minimumBottles", 1));
+        var oneBottle = trio(Map.of("price", 900, "parts", List.of(line(red, 1))));
+
+        assertThat(invalidFields(RULES, forEveryone)).containsOnly("minimumBottles");
+        send(PUT, path, admin, forEveryone, 400);
+        assertThat(invalidFields(CASES, oneBottle)).containsOnly("parts");
+        assertThat(savingOn(null, 1)).isZero();
+    }
+
+    @Test
     void a_rule_applies_only_between_its_dates() {
         var now = TestClock.now();
         addRule(Map.of("percent", 30, "validFrom", now.plusSeconds(3_600)));
@@ -324,7 +337,7 @@ class DiscountsIT {
 
     @Test
     void a_served_backorder_gets_no_rules_but_its_wine_for_a_limited_promo_code() {
-        addRule(Map.of("minimumBottles", 1));
+        addRule(Map.of("minimumBottles", 2));
         var order = new OrderId(UUID.randomUUID());
         var command =
                 StockCommands.reserveOrBackorder(

@@ -76,6 +76,8 @@ class DiscountRuleController {
                     Creates an automatic discount, such as 10 % off any twelve bottles, or a members'
                     price with a `groupId` and a minimum of 1.
 
+                    - A rule for all customers needs a minimum of 2. To reduce single bottles,
+                      change their price, which is then compared with the lowest recent one.
                     - Each order line gets only its best rule. A promo code applies to the remainder.
                     - Reduced wines count towards the minimum, but get no discount.
                     - Flash sales, agreed prices, backorders and mixed cases neither count nor get a

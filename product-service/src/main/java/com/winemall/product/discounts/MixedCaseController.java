@@ -171,6 +171,11 @@ class MixedCaseController {
         if (view.bottles() == 0) {
             throw ProblemException.invalid("parts", "must include a wine");
         }
+        // One unit at a lower price is a price reduction that would bypass the price history.
+        if (!mixed.archived() && mixed.parts().stream().mapToInt(it -> it.quantity()).sum() == 1) {
+            throw ProblemException.invalid(
+                    "parts", "must have at least 2 units; change the price instead");
+        }
         if (!mixed.archived() && mixed.price() > view.listPrice()) {
             throw ProblemException.invalid(
                     "price", "must not be above the price of the wines as singles");

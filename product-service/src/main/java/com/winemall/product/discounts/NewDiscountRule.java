@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param name the name that customers see
 /// @param percent the discount, in percent
-/// @param minimumBottles the bottles of the selected wines that an order needs
+/// @param minimumBottles the bottles of the selected wines that an order needs; at least 2 without
+///   a `groupId`
 /// @param wines the wines that count towards the minimum and get the discount, with up to 1,000
 ///   product IDs
 /// @param groupId the customer group that gets the discount; omit it for all customers
@@ -47,6 +48,14 @@ record NewDiscountRule(
         List<InvalidField> violations = new ArrayList<>();
         if (validFrom != null && validUntil != null && !validUntil.isAfter(validFrom)) {
             violations.add(new InvalidField("validUntil", "must be after validFrom"));
+        }
+        // That is a price reduction, which has to be stated against the lowest recent price
+        // (Directive 98/6/EC, article 6a). Only the price history knows that price.
+        if (minimumBottles == 1 && groupId == null) {
+            violations.add(
+                    new InvalidField(
+                            "minimumBottles",
+                            "must be at least 2 for all customers; change the price instead"));
         }
         for (int i = 0; i < wines.types().size(); i++) {
             if (!TYPES.contains(wines.types().get(i))) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param picture the image name returned by `POST /api/settings/pictures`
 /// @param price the price of one case, in minor units of the shop's currency; at most the price of
 ///   its wines as singles
-/// @param parts the wines in one case, each listed once
+/// @param parts the wines in one case, each listed once, with at least 2 units in all
 /// @param archived whether the case is taken off sale; false by default
 record NewMixedCase(
         @NotNull @Valid DiscountName name,

@@ -154,6 +154,9 @@ class DiscountPagesIT extends ConsoleTest {
         var form = openAction(page, "New automatic discount");
         form.locator("[name='name.en']").fill(rule);
         form.locator("[name=percent]").fill("20");
+        form.locator("[name=minimumBottles]").fill("1");
+        button(form, "Create discount").click();
+        assertThat(form).containsText("use “Change prices” in Wines");
         form.locator("[name=minimumBottles]").fill("3");
         form.getByText("Selected wines", new Locator.GetByTextOptions().setExact(true)).click();
         choose(red);

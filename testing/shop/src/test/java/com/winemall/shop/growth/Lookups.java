@@ -194,7 +194,7 @@ final class Lookups {
                         "active",
                         false));
         create("price-changes", Map.of("ids", List.of(wine.id()), "rule", Map.of("percent", 5)));
-        create("mixed-cases", Map.of("name", words, "price", 1, "parts", List.of(wine.line(1))));
+        create("mixed-cases", Map.of("name", words, "price", 1, "parts", List.of(wine.line(2))));
         create("customer-groups", Map.of("name", "Club"));
         examples.put("group", examplesOf("customer-groups"));
         add(UUID.randomUUID().toString(), "findings", "jobs", "photo", "pages", "pictures");
