@@ -3880,6 +3880,7 @@ paths:
       description: |-
         Creates an automatic discount, such as 10 % off any twelve bottles, or a members' price with a `groupId` and a minimum of 1.
 
+        - A rule for all customers needs a minimum of 2. To reduce single bottles, change their price, which is then compared with the lowest recent one.
         - Each order line gets only its best rule. A promo code applies to the remainder.
         - Reduced wines count towards the minimum, but get no discount.
         - Flash sales, agreed prices, backorders and mixed cases neither count nor get a discount.
@@ -7121,7 +7122,7 @@ paths:
       description: |-
         Returns the methods that the shop and the order's sale offer to the customer, with their payment windows. Using any other method fails with `PAYMENT_METHOD_NOT_OFFERED` and the allowed `methods`.
 
-        If bank transfer is offered or selected, the response includes the `account` and the `reference` to quote: an ISO 11649 creditor reference, or the order number for payments in won. While the order awaits a euro transfer to an IBAN, `qrCode` is an EPC QR code for the outstanding balance. Fetch it again whenever the order changes.
+        If bank transfer is offered or selected, the response includes the `account` and the `reference` to quote: an ISO 11649 creditor reference, or the order number for payments in won. While the order awaits a euro transfer to an IBAN, `qrCode` is an EPC QR code for the outstanding balance. Fetch it again whenever the order changes. An account outside the EEA has one only with its BIC.
 
         **Roles:** `CUSTOMER`.
 
@@ -8258,7 +8259,7 @@ paths:
   /api/payments/notifications:
     post:
       description: |-
-        Authenticated by signature instead of an access token. A webhook with an invalid signature has no effect. The provider retries after a 503.
+        Authenticated by signature instead of an access token. A webhook with an invalid signature has no effect, and one in an unknown format gets a 400. The provider retries after a 503.
 
         **Roles:** none; no authentication is required.
 
@@ -19634,7 +19635,7 @@ components:
       properties:
         bank:
           type: string
-          description: The bank name.
+          description: "The bank name, which may end with the BIC."
         holder:
           type: string
           description: The account holder.
@@ -20459,6 +20460,12 @@ components:
         region:
           type: string
           description: "The region, with its parts separated by commas; empty if unknown."
+        responsibleBusiness:
+          type:
+          - string
+          - "null"
+          description: "The name and address of the business that is responsible for\
+            \ the food information, such as the bottler or importer on the label."
         scores:
           type: array
           description: The critic scores.
@@ -20573,6 +20580,7 @@ components:
       - producer
       - producerKo
       - region
+      - responsibleBusiness
       - scores
       - sku
       - status
@@ -23748,8 +23756,8 @@ components:
         withoutFoodInformation:
           type: integer
           format: int32
-          description: "The number of new or updated products that would be published\
-            \ without the allergens, ingredients or energy that EU law requires."
+          description: The number of new or updated products that would be published
+            without all the food information that EU law requires.
         withoutSize:
           type: integer
           format: int32
@@ -25866,7 +25874,8 @@ components:
         minimumBottles:
           type: integer
           format: int32
-          description: The bottles of the selected wines that an order needs.
+          description: The bottles of the selected wines that an order needs; at least
+            2 without a `groupId`.
           maximum: 999
           minimum: 1
         name:
@@ -26016,7 +26025,8 @@ components:
           description: The case name.
         parts:
           type: array
-          description: "The wines in one case, each listed once."
+          description: "The wines in one case, each listed once, with at least 2 units\
+            \ in all."
           items:
             $ref: "#/components/schemas/NewMixedCasePart"
           maxItems: 12
@@ -26480,6 +26490,12 @@ components:
             \ is not reordered."
           maximum: 1000000
           minimum: 1
+        responsibleBusiness:
+          type: string
+          description: "The name and address of the business that is responsible for\
+            \ the food information, such as the bottler or importer on the label."
+          maxLength: 300
+          minLength: 0
         scores:
           type: array
           description: The critic scores.
@@ -30185,6 +30201,12 @@ components:
         region:
           type: string
           description: "The region, with its parts separated by commas; empty if unknown."
+        responsibleBusiness:
+          type:
+          - string
+          - "null"
+          description: "The name and address of the business that is responsible for\
+            \ the food information, such as the bottler or importer on the label."
         scores:
           type: array
           description: The critic scores.
@@ -30299,6 +30321,7 @@ components:
       - producer
       - producerKo
       - region
+      - responsibleBusiness
       - scores
       - sku
       - status
@@ -30560,6 +30583,12 @@ components:
           format: int32
           description: "The number of units per supplier order; without it, the product\
             \ is not reordered."
+        responsibleBusiness:
+          type:
+          - string
+          - "null"
+          description: "The name and address of the business that is responsible for\
+            \ the food information, such as the bottler or importer on the label."
         scores:
           type: array
           description: The critic scores.
@@ -30853,8 +30882,8 @@ components:
           - NO_RESPONSE
         webhookReceived:
           type: boolean
-          description: Whether a correctly signed webhook has arrived; only for a
-            payment provider that works.
+          description: Whether a correctly signed webhook has been handled; only for
+            a payment provider that works.
       required:
       - provider
       - state

@@ -43,6 +43,7 @@ test("a wine shows the food facts that were entered, also a zero", async () => {
     energyKcal: 76,
     carbohydrate: null,
     sugars: 0,
+    responsibleBusiness: "Cave Léon, Lyon",
   };
 
   expect(textOf(<FoodFacts of={wine as Wine} />)).toBe(
@@ -52,21 +53,35 @@ test("a wine shows the food facts that were entered, also a zero", async () => {
       "Nutrition per 100 ml",
       "Energy: 318 kJ / 76 kcal",
       "Sugars: 0 g",
+      "Responsible business",
+      "Cave Léon, Lyon",
     ].join(""),
   );
 });
 
-const SULPHITES = { allergens: "Contains sulphites" };
-const LABELLED = { ...SULPHITES, ingredients: "Grapes", energyKj: 318, energyKcal: 76 };
+const SULPHITES = { allergens: "Contains sulphites", abv: 13, responsibleBusiness: "Cave, Lyon" };
+const LABELLED = {
+  ...SULPHITES,
+  ingredients: "Grapes",
+  energyKj: 318,
+  energyKcal: 76,
+  carbohydrate: 1,
+  sugars: 0,
+};
 
 test.each([
-  ["an old wine", 2024, { vintage: 2019 }, ["allergens"]],
+  [
+    "an old wine",
+    2024,
+    { vintage: 2019 },
+    ["allergens", "alcohol content", "responsible business"],
+  ],
   ["the last exempt vintage", 2024, { vintage: 2023, ...SULPHITES }, []],
   [
     "a recent vintage",
     2024,
     { vintage: 2024, ...SULPHITES },
-    ["ingredients", "energy in kJ and kcal"],
+    ["ingredients", "energy in kJ and kcal", "carbohydrate and sugars"],
   ],
   [
     "a non-vintage wine",
@@ -80,6 +95,13 @@ test.each([
     { vintage: 2025, ...LABELLED, energyKcal: null },
     ["energy in kJ and kcal"],
   ],
+  [
+    "a table without sugars",
+    2024,
+    { vintage: 2025, ...LABELLED, sugars: null },
+    ["carbohydrate and sugars"],
+  ],
+  ["a wine without alcohol", 2024, { vintage: 2025, ...LABELLED, abv: 0 }, []],
   ["a complete wine", 2024, { vintage: 2025, ...LABELLED }, []],
   ["a wine outside the EU", 0, { vintage: 2025 }, []],
 ])("the missing food information of %s", async (_, from, wine, missing) => {

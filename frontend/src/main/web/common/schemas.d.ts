@@ -1635,6 +1635,7 @@ export interface components {
             producerFr?: string | null;
             producerKo: string | null;
             region: string;
+            responsibleBusiness: string | null;
             scores: components["schemas"]["Score"][];
             sku: string | null;
             status: "DRAFT" | "PUBLISHED" | "ARCHIVED";
@@ -2998,6 +2999,7 @@ export interface components {
             region?: string;
             reorderPoint?: number;
             reorderQuantity?: number;
+            responsibleBusiness?: string;
             scores?: components["schemas"]["Score"][];
             sku?: string;
             status?: "DRAFT" | "PUBLISHED" | "ARCHIVED";
@@ -3837,6 +3839,7 @@ export interface components {
             producerFr?: string | null;
             producerKo: string | null;
             region: string;
+            responsibleBusiness: string | null;
             scores: components["schemas"]["Score"][];
             sku: string | null;
             status: "DRAFT" | "PUBLISHED" | "ARCHIVED";
@@ -3897,6 +3900,7 @@ export interface components {
             region?: string | null;
             reorderPoint?: number | null;
             reorderQuantity?: number | null;
+            responsibleBusiness?: string | null;
             scores?: components["schemas"]["Score"][];
             sku?: string | null;
             status?: "DRAFT" | "PUBLISHED" | "ARCHIVED";

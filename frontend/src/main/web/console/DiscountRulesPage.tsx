@@ -1,5 +1,6 @@
 import type { Api } from "../common/api";
 import { apiPath } from "../common/apiPath";
+import { CheckedField } from "../common/CheckedField";
 import { Field, type Fields } from "../common/Field";
 import { day, number } from "../common/format";
 import { localized } from "../common/language";
@@ -113,8 +114,10 @@ function RuleFields({ saved, groups }: { saved?: Rule; groups: Groups }) {
         defaultValue={String(saved?.percent ?? "")}
         required
       />
-      <Field
+      <CheckedField
         name="minimumBottles"
+        path="minimumBottles"
+        advice={words.usePriceChange}
         type="number"
         label={words.minimum}
         hint={words.minimumHint}

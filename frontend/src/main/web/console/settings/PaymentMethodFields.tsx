@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import type { Api } from "../../common/api";
 import { CheckedField } from "../../common/CheckedField";
 import { Field, type Fields } from "../../common/Field";
+import { shop } from "../../common/shop";
 import { useLoaded } from "../../common/useLoaded";
 import { useGroups } from "../customer/groups";
 import { text } from "../text";
@@ -152,7 +153,7 @@ export function ShopMethodFields({ of: { paymentMethods, pickup } }: { of: Api["
       {has("TRANSFER") && time("transferWithin")}
       {has("TRANSFER") && (
         <>
-          <Field {...account("bank")} />
+          <Field {...account("bank")} {...(shop.currency === "EUR" && { hint: words.bicHint })} />
           <CheckedField {...account("number")} path="account.number" advice={words.invalidIban} />
           <Field {...account("holder")} />
         </>

@@ -5,6 +5,8 @@ import { text } from "../text";
 
 const words = text.foodInformation;
 
+const lacksAny = (...amounts: (number | null)[]) => amounts.some((it) => typeof it !== "number");
+
 /**
  * Returns the food information that the law requires of this wine and that it lacks (EU: Regulation
  * 1169/2011, article 14; Regulation 2021/2117). A non-vintage wine counts as recent. The preview of
@@ -14,11 +16,14 @@ export function missingFoodInformation(wine: Wine) {
   const from = shop.ingredientsFromVintage;
   if (!from || wine.type === "GOODS") return [];
   const isRecent = wine.nonVintage || (wine.vintage ?? 0) >= from;
-  const hasEnergy = [wine.energyKj, wine.energyKcal].every((it) => typeof it === "number");
   return [
     !allergensOf(wine) && words.allergens,
+    lacksAny(wine.abv) && words.alcohol,
+    !wine.responsibleBusiness?.trim() && words.responsibleBusiness,
     isRecent && !ingredientsOf(wine) && words.ingredients,
-    isRecent && !hasEnergy && words.energy,
+    isRecent && lacksAny(wine.energyKj, wine.energyKcal) && words.energy,
+    // The wine's page declares the other nutrients as negligible.
+    isRecent && lacksAny(wine.carbohydrate, wine.sugars) && words.nutrients,
   ].filter((it) => it !== false);
 }
 

@@ -38,6 +38,7 @@ const REMOVABLE = [
   "tastingNote",
   "allergens",
   "ingredients",
+  "responsibleBusiness",
   ...NUTRITION,
   "sku",
   "barcode",
@@ -318,6 +319,13 @@ export function WineFields({ wine, terms, isNew = false }: Props) {
             {translated("allergens", labels.allergens).map((field) => (
               <Field key={field.name} {...field} maxLength={200} />
             ))}
+            <TextArea
+              name="responsibleBusiness"
+              label={labels.responsibleBusiness}
+              rows={2}
+              maxLength={300}
+              defaultValue={wine?.responsibleBusiness ?? ""}
+            />
             <Note
               name="ingredients"
               label={labels.ingredients}

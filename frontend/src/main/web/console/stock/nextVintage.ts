@@ -40,6 +40,7 @@ const RULES: { [F in Field]: Rule<Wine[F]> } = {
   pairings: "copy",
   allergens: "copy",
   ingredients: "copy",
+  responsibleBusiness: "copy",
   energyKj: "clear",
   energyKcal: "clear",
   carbohydrate: "clear",

@@ -18,6 +18,7 @@ const FoodFacts = laterPart((later) => later.FoodFacts);
 const hasFoodFacts = (wine: Wine) =>
   (allergensOf(wine) ??
     ingredientsOf(wine) ??
+    wine.responsibleBusiness ??
     wine.energyKj ??
     wine.energyKcal ??
     wine.carbohydrate ??

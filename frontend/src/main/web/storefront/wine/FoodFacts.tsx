@@ -4,7 +4,7 @@ import { number } from "../../common/format";
 import { allergensOf, ingredientsOf } from "../../common/wineTexts";
 import { FactList } from "./FactList";
 
-/** Allergens, ingredients and nutrition, which a shop in the EU has to show before the purchase. */
+/** The food information that a shop in the EU has to show before the purchase. */
 export function FoodFacts({ of: wine }: { of: Wine }) {
   const { energyKj, energyKcal, carbohydrate, sugars } = wine;
   const allergens = allergensOf(wine);
@@ -24,6 +24,7 @@ export function FoodFacts({ of: wine }: { of: Wine }) {
     [text.allergens, allergens && <strong>{allergens}</strong>],
     [text.ingredients, ingredientsOf(wine)],
     [text.nutrition, nutrition.length > 0 && nutrition.map((line) => <p>{line}</p>)],
+    [text.responsibleBusiness, wine.responsibleBusiness],
   ] as const;
   return <FactList of={facts} />;
 }

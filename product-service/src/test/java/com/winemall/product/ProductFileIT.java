@@ -87,12 +87,14 @@ class ProductFileIT {
         var facts =
                 """
                 {"allergens":"Contains sulphites","allergensKo":"아황산류 함유","ingredients":"Grapes, sulphites",
-                 "energyKj":318,"energyKcal":76,"carbohydrate":1.25,"sugars":0}
+                 "energyKj":318,"energyKcal":76,"carbohydrate":1.25,"sugars":0,
+                 "responsibleBusiness":"Cave Léon, 1 rue Haute, 69002 Lyon"}
                 """;
         var none =
                 """
                 {"allergens":null,"allergensKo":null,"ingredients":null,
-                 "energyKj":null,"energyKcal":null,"carbohydrate":null,"sugars":null}
+                 "energyKj":null,"energyKcal":null,"carbohydrate":null,"sugars":null,
+                 "responsibleBusiness":null}
                 """;
         wines.change(wine, facts).expectBody().json(facts);
         var file = rowsOfThisTest(download(admin));

@@ -69,6 +69,8 @@ import org.jspecify.annotations.Nullable;
 /// @param barcodeOnCase true if `barcode` is printed on the case and not on its bottles, so that a
 ///   scan at the point of sale means a whole case; otherwise null
 /// @param facts up to eight other facts, which the product page shows in this order
+/// @param responsibleBusiness the name and address of the business that is responsible for the food
+///   information, such as the bottler or importer on the label
 @Embeddable
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record Wine(
@@ -103,7 +105,8 @@ public record Wine(
         @JdbcTypeCode(SqlTypes.JSON) @Size(max = 10) List<@NotNull @Valid Score> scores,
         @Nullable Boolean barcodeOnCase,
         @JdbcTypeCode(SqlTypes.JSON) @Size(max = Fact.PER_WINE_MAX)
-                List<@NotNull @Valid Fact> facts) {
+                List<@NotNull @Valid Fact> facts,
+        @Nullable @Size(max = 300) String responsibleBusiness) {
 
     public static final long PRICE_MAX = 1_000_000_000;
     public static final int BOTTLE_ML_MIN = 20;

@@ -90,15 +90,17 @@ class ConsumerLawPagesIT extends ConsoleTest {
         var warning = page.getByText("Missing food information");
 
         openAsAdministrator("/console/new-wine");
-        assertThat(warning).containsText("information: allergens. ");
+        assertThat(warning)
+                .containsText("information: allergens, alcohol content, responsible business. ");
         page.locator("[name=vintage]").fill("2024");
-        assertThat(warning).containsText("allergens, ingredients, energy in kJ and kcal");
+        assertThat(warning)
+                .containsText("ingredients, energy in kJ and kcal, carbohydrate and sugars");
         page.getByLabel("Publish now").uncheck();
         assertThat(warning).hasCount(0);
 
         open("/console/stock/" + draft.id());
         button("Publish or archive").click();
-        assertThat(dialog()).containsText("allergens, ingredients, energy");
+        assertThat(dialog()).containsText("responsible business, ingredients, energy");
 
         open("/console/stock?status=DRAFT&producer=" + producer);
         button("Select all on this page").click();

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// @param incomplete the number of rows with missing fields that would be kept as drafts
 /// @param withoutSize the number of new products that default to 750 ml
 /// @param withoutFoodInformation the number of new or updated products that would be published
-///   without the allergens, ingredients or energy that EU law requires
+///   without all the food information that EU law requires
 /// @param withPhotos the number of products with photo URLs in the file
 /// @param examples the first rows that create a product, and the first that update one
 /// @param remarked all rows with errors or warnings

@@ -96,11 +96,15 @@ public record PlannedRow(
                         || (vintage.matches("[0-9]{4}")
                                 && Integer.parseInt(vintage)
                                         >= ConsumerLaw.FIRST_VINTAGE_WITH_INGREDIENTS);
-        return isMissing("allergens")
+        return Stream.of("allergens", "abv", "responsibleBusiness").anyMatch(this::isMissing)
                 || (isRecent
-                        && (isMissing("ingredients")
-                                || isMissing("energyKj")
-                                || isMissing("energyKcal")));
+                        && Stream.of(
+                                        "ingredients",
+                                        "energyKj",
+                                        "energyKcal",
+                                        "carbohydrate",
+                                        "sugars")
+                                .anyMatch(this::isMissing));
     }
 
     private boolean isMissing(String field) {

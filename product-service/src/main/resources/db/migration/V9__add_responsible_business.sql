@@ -1,0 +1,1 @@
+alter table product add column responsible_business text;
