@@ -4,6 +4,7 @@ import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { fieldsOf } from "../../common/Field";
 import { Parcels } from "../../common/Parcels";
+import { retryWhenLimited } from "../../common/retryWhenLimited";
 import { get } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
@@ -170,7 +171,9 @@ function useWines({ lines }: Order): Wine[] {
   const { run } = useAction();
   const load = () =>
     Promise.all(
-      lines.map(({ productId }) => get(apiPath("/api/products/{id}", { id: productId }))),
+      lines.map(({ productId }) =>
+        retryWhenLimited(() => get(apiPath("/api/products/{id}", { id: productId }))),
+      ),
     );
   useEffect(() => void run(async () => setWines(await load())), []);
   return wines;

@@ -5,7 +5,7 @@ import { call, problemOf } from "../../common/session";
 import { user } from "../../common/user";
 
 /** The limit of a quote and of an order, `PriceRequest.LINES_MAX`. */
-export const LINES_MAX = 20;
+export const LINES_MAX = 100;
 
 /**
  * Returns the quote for exactly this basket and customer. It is undefined until the response has

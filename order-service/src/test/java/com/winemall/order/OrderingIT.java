@@ -165,7 +165,7 @@ class OrderingIT {
                         "{}",
                         "{\"lines\":null}",
                         "{\"lines\":[]}",
-                        "{\"lines\":[" + (line + ",").repeat(20) + line + "]}",
+                        "{\"lines\":[" + (line + ",").repeat(100) + line + "]}",
                         "{\"lines\":[null]}",
                         "{\"lines\":[{\"productId\":\"" + ALMAVIVA + "\"}]}",
                         order(0),

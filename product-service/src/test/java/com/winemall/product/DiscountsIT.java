@@ -198,9 +198,9 @@ class DiscountsIT {
 
     @Test
     void a_quote_has_at_most_as_many_lines_as_an_order() {
-        send(POST, QUOTES, null, Map.of("lines", Collections.nCopies(20, line(red, 1))), 200);
+        send(POST, QUOTES, null, Map.of("lines", Collections.nCopies(100, line(red, 1))), 200);
 
-        assertThat(invalidFields(QUOTES, Map.of("lines", Collections.nCopies(21, line(red, 1)))))
+        assertThat(invalidFields(QUOTES, Map.of("lines", Collections.nCopies(101, line(red, 1)))))
                 .containsOnly("lines");
     }
 

@@ -50,34 +50,34 @@ record PriceQuote(
 
     private static Optional<NextDiscount> nextDiscount(List<PricedLine> lines, PriceTerms terms) {
         var singles =
-                terms.itemsOf(lines).stream()
-                        .filter(it -> terms.wineOf(it.productId()).isPresent())
+                terms.singlesOf(terms.itemsOf(lines)).stream()
+                        .filter(it -> it.wine() != null)
                         .toList();
         var reached =
                 terms.rules().stream()
-                        .filter(it -> terms.bottlesFor(it, singles) >= it.minimumBottles())
+                        .filter(it -> it.bottlesAmong(singles) >= it.minimumBottles())
                         .toList();
         // Computed once for each line, so that the time grows linearly with the number of rules.
-        int[] percents = singles.stream().mapToInt(it -> bestPercent(it, reached, terms)).toArray();
+        int[] percents = singles.stream().mapToInt(it -> bestPercent(it, reached)).toArray();
         return terms.rules().stream()
                 .filter(rule ->
                         IntStream.range(0, percents.length)
                                 .anyMatch(i ->
                                         rule.percent() > percents[i]
-                                                && terms.benefits(singles.get(i), rule)))
+                                                && rule.benefits(singles.get(i))))
                 .map(rule ->
                         new NextDiscount(
                                 rule.name(),
                                 rule.percent(),
-                                rule.minimumBottles() - terms.bottlesFor(rule, singles)))
+                                rule.minimumBottles() - rule.bottlesAmong(singles)))
                 .min(
                         Comparator.comparingInt(NextDiscount::bottles)
                                 .thenComparingInt(it -> -it.percent()));
     }
 
-    private static int bestPercent(PricedLine line, List<Rule> rules, PriceTerms terms) {
+    private static int bestPercent(PriceTerms.Single single, List<Rule> rules) {
         return rules.stream()
-                .filter(it -> terms.benefits(line, it))
+                .filter(it -> it.benefits(single))
                 .mapToInt(Rule::percent)
                 .max()
                 .orElse(0);

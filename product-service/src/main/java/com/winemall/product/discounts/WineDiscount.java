@@ -21,9 +21,10 @@ record WineDiscount(LocalizedText name, int percent, int minimumBottles, long pr
     ///
     /// @param unit one unit of the wine
     static List<WineDiscount> of(PricedLine unit, PriceTerms terms) {
+        var single = terms.singlesOf(List.of(unit)).getFirst();
         var candidates =
                 terms.rules().stream()
-                        .filter(rule -> terms.benefits(unit, rule))
+                        .filter(rule -> rule.benefits(single))
                         .sorted(
                                 Comparator.comparingInt((Rule rule) -> unitsFor(rule, unit))
                                         .thenComparingInt(it -> -it.percent()))

@@ -14,7 +14,7 @@ public record PriceRequest(
         List<CustomerGroupId> groups, List<OrderedCase> cases, boolean hasPromoCode) {
 
     /// The most lines in a quote or an order.
-    public static final int LINES_MAX = 20;
+    public static final int LINES_MAX = 100;
 
     /// The most different mixed cases in a quote or an order. They can share their wines.
     public static final int CASES_MAX = 100;

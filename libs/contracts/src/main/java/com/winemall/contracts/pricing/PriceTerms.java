@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,7 @@ public record PriceTerms(
 
     /// Returns whether a wine that saves this amount is neither reduced nor discounted.
     public boolean isFullPrice(ProductId wine, long saving) {
-        return saving == 0 && !wineOf(wine).map(Wine::reduced).orElse(false);
+        return isFullPrice(wineOf(wine).orElse(null), saving);
     }
 
     /// Returns the wine's type, or null if it is unknown.
@@ -73,14 +74,15 @@ public record PriceTerms(
     public List<Saving> savingsOn(List<PricedLine> lines) {
         List<Saving> savings = new ArrayList<>();
         completeCasesIn(quantitiesOf(lines)).forEach(it -> savings.addAll(it.savingsOn(lines)));
-        var singleLines = singlesBeyond(cases, lines);
+        var singles = singlesOf(singlesBeyond(cases, lines));
         var reached =
                 rules.stream()
-                        .filter(it -> bottlesFor(it, singleLines) >= it.minimumBottles())
+                        .filter(it -> it.bottlesAmong(singles) >= it.minimumBottles())
                         .toList();
-        for (var line : singleLines) {
+        for (var single : singles) {
+            var line = single.line();
             reached.stream()
-                    .filter(rule -> benefits(line, rule))
+                    .filter(rule -> rule.benefits(single))
                     .max(Comparator.comparingInt(Rule::percent))
                     .ifPresent(rule ->
                             savings.add(
@@ -154,35 +156,49 @@ public record PriceTerms(
         return withCases(completeCasesIn(units));
     }
 
-    /// Returns the bottles of these singles that count towards a rule's minimum.
-    public int bottlesFor(Rule rule, List<PricedLine> singles) {
-        return singles.stream()
-                .filter(it -> isSelected(it, rule))
-                .mapToInt(it -> it.bottles().count())
-                .sum();
+    /// Looks up the wine of each line once, because every rule asks for it.
+    public List<Single> singlesOf(List<PricedLine> lines) {
+        var byId = winesById();
+        return lines.stream().map(it -> new Single(it, byId.get(it.productId()))).toList();
     }
 
-    /// Returns whether a line's singles get a rule's discount once its minimum is reached.
-    public boolean benefits(PricedLine line, Rule rule) {
-        return isSelected(line, rule)
-                && line.bottles().count() > 0
-                && !wineOf(line.productId()).map(Wine::reduced).orElse(false);
+    /// Returns whether a promo code applies to a wine that saves an amount.
+    public BiPredicate<ProductId, Long> eligibilityFor(PromoCodeTerms code) {
+        var byId = winesById();
+        return (id, saving) -> {
+            var wine = byId.get(id);
+            return code.appliesTo(id, wine == null ? null : wine.type(), isFullPrice(wine, saving));
+        };
+    }
+
+    private static boolean isFullPrice(@Nullable Wine wine, long saving) {
+        return saving == 0 && (wine == null || !wine.reduced());
+    }
+
+    private Map<ProductId, Wine> winesById() {
+        return wines.stream()
+                .collect(Collectors.toMap(Wine::productId, it -> it, (first, _) -> first));
     }
 
     public Optional<Wine> wineOf(ProductId id) {
         return wines.stream().filter(it -> it.productId().equals(id)).findAny();
     }
 
-    private boolean isSelected(PricedLine line, Rule rule) {
-        return rule.wines().includes(line.productId(), typeOf(line.productId()));
-    }
-
     private static List<PricedLine> singlesBeyond(List<MixedCase> cases, List<PricedLine> lines) {
+        Map<ProductId, Integer> packed = new HashMap<>();
+        for (var mixed : cases) {
+            mixed.parts()
+                    .forEach(it ->
+                            packed.merge(
+                                    it.productId(),
+                                    it.quantity() * mixed.quantity(),
+                                    Integer::sum));
+        }
         return lines.stream()
-                .map(line -> {
-                    int packed = cases.stream().mapToInt(it -> it.unitsOf(line.productId())).sum();
-                    return line.withQuantity(Math.max(0, line.quantity() - packed));
-                })
+                .map(it ->
+                        it.withQuantity(
+                                Math.max(
+                                        0, it.quantity() - packed.getOrDefault(it.productId(), 0))))
                 .toList();
     }
 
@@ -199,11 +215,37 @@ public record PriceTerms(
     /// @param reduced whether the wine is sold below its regular price
     public record Wine(ProductId productId, String type, boolean reduced) {}
 
+    /// Units outside the mixed cases.
+    ///
+    /// @param wine absent if the terms do not know the product
+    public record Single(PricedLine line, @Nullable Wine wine) {}
+
     /// An automatic discount.
     ///
     /// @param percent the discount, from 1 to 100
     /// @param minimumBottles the bottles of the selected wines that an order needs
     public record Rule(LocalizedText name, int percent, int minimumBottles, WineSelection wines) {
+
+        /// Returns the bottles of these singles that count towards the minimum.
+        public int bottlesAmong(List<Single> singles) {
+            return singles.stream()
+                    .filter(this::selects)
+                    .mapToInt(it -> it.line().bottles().count())
+                    .sum();
+        }
+
+        /// Returns whether these singles get the discount once its minimum is reached.
+        public boolean benefits(Single single) {
+            var wine = single.wine();
+            return selects(single)
+                    && single.line().bottles().count() > 0
+                    && (wine == null || !wine.reduced());
+        }
+
+        private boolean selects(Single single) {
+            var wine = single.wine();
+            return wines.includes(single.line().productId(), wine == null ? null : wine.type());
+        }
 
         /// Rounds down for each unit, so that all units of a line have the same price.
         private long savingOn(PricedLine line) {

@@ -11,9 +11,9 @@ import com.winemall.order.orders.core.pricing.BillingBasis;
 import com.winemall.order.orders.core.pricing.DiscountShares;
 import com.winemall.order.orders.core.pricing.LineItem;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// An order as [Box] sees it, and the price of its wines. Amounts are in minor units.
 ///
@@ -76,8 +76,9 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
     }
 
     private UnitTotals totalsOf(List<LineItem> lines) {
+        var facts = basis.linesByWine();
         return basis.withDiscounts(lines).stream()
-                .map(this::totalsOf)
+                .map(it -> UnitTotals.of(it, facts.apply(it.productId())))
                 .reduce(UnitTotals.NONE, UnitTotals::plus)
                 .withCouponFrom(basis.promoCodeMinimum());
     }
@@ -101,19 +102,29 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
                     .map(it -> it.withCouponFrom(basis.promoCodeMinimum()))
                     .toList();
         }
-        List<List<LineItem>> orders = List.of(List.of());
-        for (var choice : choices) {
-            orders =
-                    orders.stream()
-                            .flatMap(lines ->
-                                    choice.stream()
-                                            .map(it ->
-                                                    Stream.concat(lines.stream(), Stream.of(it))
-                                                            .toList()))
-                            .limit(UnitTotals.COMBINATIONS_MAX)
-                            .toList();
+        var orders = List.of(keptLines());
+        for (int i = 0; i < choices.size(); i++) {
+            orders = varied(orders, i, choices.get(i));
         }
         return orders.stream().map(this::totalsOf).distinct().toList();
+    }
+
+    /// Returns each order with each choice for one of its lines. The first choice is the kept line.
+    private static List<List<LineItem>> varied(
+            List<List<LineItem>> orders, int index, List<LineItem> choices) {
+        if (choices.size() == 1) {
+            return orders;
+        }
+        return orders.stream()
+                .flatMap(lines ->
+                        choices.stream()
+                                .map(choice -> {
+                                    var changed = new ArrayList<>(lines);
+                                    changed.set(index, choice);
+                                    return List.copyOf(changed);
+                                }))
+                .limit(UnitTotals.COMBINATIONS_MAX)
+                .toList();
     }
 
     private List<LineItem> alternativesOf(LineItem kept) {

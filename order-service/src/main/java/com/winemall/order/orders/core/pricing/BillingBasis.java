@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -135,7 +136,8 @@ public record BillingBasis(
     ///
     /// @param kept the lines without any discount
     public List<LineItem> withDiscounts(List<LineItem> kept) {
-        var saved = withSavings(kept);
+        var facts = linesByWine();
+        var saved = withSavings(kept, facts);
         var terms = Objects.requireNonNullElse(priceTerms, PriceTerms.NONE);
         var code = terms.promoCode();
         if (code == null) {
@@ -144,31 +146,27 @@ public record BillingBasis(
                             it.plusCouponShare(
                                     Math.min(
                                             it.price(),
-                                            lineOf(it.productId()).couponShareOf(it.quantity()))))
+                                            facts.apply(it.productId())
+                                                    .couponShareOf(it.quantity()))))
                     .toList();
         }
+        var eligibility = terms.eligibilityFor(code);
         var eligible =
-                saved.stream()
-                        .filter(it ->
-                                code.appliesTo(
-                                        it.productId(),
-                                        terms.typeOf(it.productId()),
-                                        terms.isFullPrice(it.productId(), it.saving())))
-                        .toList();
+                saved.stream().filter(it -> eligibility.test(it.productId(), it.saving())).toList();
         return DiscountShares.add(
                 saved,
                 code.discountOn(eligible.stream().mapToLong(LineItem::price).sum()),
-                eligible.stream().map(LineItem::productId).toList());
+                eligible.stream().map(LineItem::productId).collect(Collectors.toSet()));
     }
 
     /// Returns the lines with their savings, if the customer keeps their units. Units that are
     /// missing through the shop's fault still count, and each line's saving is averaged over its
     /// units.
-    private List<LineItem> withSavings(List<LineItem> kept) {
+    private List<LineItem> withSavings(List<LineItem> kept, Function<ProductId, Line> facts) {
         if (priceTerms == null) {
             return kept;
         }
-        var savings = PriceTerms.sumByWine(savingsOn(priceTerms, kept));
+        var savings = PriceTerms.sumByWine(savingsOn(priceTerms, kept, facts));
         return kept.stream()
                 .map(it ->
                         it.quantity() == 0
@@ -178,7 +176,7 @@ public record BillingBasis(
                                                 Math.multiplyExact(
                                                         savings.getOrDefault(it.productId(), 0L),
                                                         it.quantity()),
-                                                countedUnitsOf(it))))
+                                                countedUnitsOf(it, facts))))
                 .toList();
     }
 
@@ -188,7 +186,7 @@ public record BillingBasis(
             return List.of();
         }
         var basis = completedBy(bill);
-        var earned = basis.savingsOn(priceTerms, bill.lines());
+        var earned = basis.savingsOn(priceTerms, bill.lines(), basis.linesByWine());
         List<PriceTerms.Saving> parts = new ArrayList<>();
         for (var line : bill.lines()) {
             var wine = line.productId();
@@ -228,8 +226,9 @@ public record BillingBasis(
         return priceTerms == null ? priced : priceTerms.itemsOf(priced);
     }
 
-    private List<PriceTerms.Saving> savingsOn(PriceTerms terms, List<LineItem> kept) {
-        var counted = kept.stream().map(it -> it.withUnits(countedUnitsOf(it))).toList();
+    private List<PriceTerms.Saving> savingsOn(
+            PriceTerms terms, List<LineItem> kept, Function<ProductId, Line> facts) {
+        var counted = kept.stream().map(it -> it.withUnits(countedUnitsOf(it, facts))).toList();
         var applied =
                 Boolean.TRUE.equals(dissolvesCases)
                         ? terms.withCompleteCasesIn(unitsOf(counted))
@@ -237,8 +236,8 @@ public record BillingBasis(
         return applied.savingsOn(counted.stream().map(LineItem::priced).toList());
     }
 
-    private int countedUnitsOf(LineItem kept) {
-        return kept.quantity() + lineOf(kept.productId()).removedByShop;
+    private static int countedUnitsOf(LineItem kept, Function<ProductId, Line> facts) {
+        return kept.quantity() + facts.apply(kept.productId()).removedByShop;
     }
 
     private BillingBasis plus(long forOrder, long forDelivery, long deduction) {
@@ -271,6 +270,15 @@ public record BillingBasis(
 
     public Line lineOf(ProductId wine) {
         return lines.stream().filter(it -> it.productId.equals(wine)).findAny().orElseThrow();
+    }
+
+    /// Returns [#lineOf] with an index. The search for the lowest price looks up every line
+    /// thousands of times.
+    public Function<ProductId, Line> linesByWine() {
+        var index =
+                lines.stream()
+                        .collect(Collectors.toMap(Line::productId, it -> it, (first, _) -> first));
+        return wine -> Objects.requireNonNull(index.get(wine));
     }
 
     /// What has become of the units of one wine.

@@ -3,6 +3,7 @@ package com.winemall.order.orders.core.pricing;
 import com.winemall.contracts.ProductId;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
@@ -21,7 +22,7 @@ public final class DiscountShares {
     /// Like [#add], for a promo code that is limited to some wines.
     ///
     /// @param discount at most the price of these wines
-    static List<LineItem> add(List<LineItem> lines, long discount, List<ProductId> wines) {
+    static List<LineItem> add(List<LineItem> lines, long discount, Collection<ProductId> wines) {
         return split(
                 lines,
                 discount,

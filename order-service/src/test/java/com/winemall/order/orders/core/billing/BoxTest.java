@@ -2,11 +2,15 @@ package com.winemall.order.orders.core.billing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.pricing.DeliveryPrice;
 import com.winemall.contracts.pricing.DeliveryRate;
+import com.winemall.contracts.pricing.PriceRequest;
+import com.winemall.contracts.pricing.PriceTerms;
+import com.winemall.contracts.pricing.WineSelection;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.pricing.AmountFor;
 import com.winemall.order.orders.core.pricing.Bill;
@@ -77,6 +81,34 @@ class BoxTest {
         assertThat(UnitTotals.combinations(Stream.of(units, units)))
                 .startsWith(UnitTotals.NONE)
                 .hasSizeLessThan(1_010);
+    }
+
+    @Test
+    void a_dozen_of_a_hundred_discounted_wines_is_refunded_at_its_discounted_price() {
+        var lines =
+                IntStream.range(0, PriceRequest.LINES_MAX)
+                        .mapToObj(it ->
+                                LineItem.agreed(new ProductId(new UUID(1, it)), 1, 2_000)
+                                        .withTitle(LocalizedText.of("Wine")))
+                        .toList();
+        var terms =
+                new PriceTerms(
+                        lines.stream()
+                                .map(it -> new PriceTerms.Wine(it.productId(), "RED", false))
+                                .toList(),
+                        List.of(
+                                new PriceTerms.Rule(
+                                        LocalizedText.of("Dozen"), 10, 12, WineSelection.ALL)),
+                        List.of());
+        var bill = Bill.of(DiscountShares.addSaving(lines, 20_000), 0);
+        var id = new OrderId(new UUID(0, 1));
+        var basis = BillingBasis.NONE.withPriceTerms(terms).completedBy(bill);
+        var box = new Box(id, RATE, List.of(new BoxMember(id, BoxMember.Stage.PAID, basis, bill)));
+        var dozen = lines.stream().limit(12).map(it -> new OrderLine(it.productId(), 1)).toList();
+
+        var after = BillChange.without(box, id, dozen, dozen).after();
+
+        assertThat(totalOf(box) - totalOf(after)).isEqualTo(12 * 1_800);
     }
 
     private static long totalOf(Box box) {
