@@ -1,4 +1,5 @@
 spring:
+  profiles.group.wide-limits: shared-address
   application.name: coupon-service
   flyway.locations: ["classpath:db/starter", "classpath:db/first-come", "classpath:${winemall.migrations-directory:db/migration}"]
   data.redis:

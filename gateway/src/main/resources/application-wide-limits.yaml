@@ -1,9 +1,4 @@
-# For load tests, with thousands of customers behind one address.
+# In load tests, a few customers send the requests of thousands. This profile includes shared-address.
 winemall.limits:
-  ordinary:
-    person: {rate: 10000, burst: 1000000}
-    address: {rate: 1000000, burst: 10000000}
-  credentials:
-    person: {rate: 10000, burst: 1000000}
-    address: {rate: 1000000, burst: 10000000}
-winemall.quotas.shares: false
+  ordinary.person: {rate: 10000, burst: 1000000}
+  credentials.person: {rate: 10000, burst: 1000000}

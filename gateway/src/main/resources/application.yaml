@@ -1,4 +1,5 @@
 spring:
+  profiles.group.wide-limits: shared-address
   application.name: gateway
   main:
     web-application-type: reactive

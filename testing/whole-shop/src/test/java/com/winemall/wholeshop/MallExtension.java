@@ -13,6 +13,7 @@ import com.winemall.local.command.ServiceScaler;
 import com.winemall.local.components.Component;
 import com.winemall.local.components.ComponentStopper;
 import com.winemall.local.components.Components;
+import com.winemall.local.components.Limits;
 import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Probe;
 import com.winemall.local.components.Settings;
@@ -193,7 +194,8 @@ final class MallExtension implements BeforeAllCallback, BeforeEachCallback {
         }
 
         private static Settings settings(boolean oneProcess) {
-            var defaults = Settings.DEFAULT.withPaymentWindow(Duration.ofHours(1));
+            var defaults =
+                    Settings.DEFAULT.withLimits(Limits.WIDE).withPaymentWindow(Duration.ofHours(1));
             if (oneProcess) {
                 return defaults.withOneProcess(true);
             }

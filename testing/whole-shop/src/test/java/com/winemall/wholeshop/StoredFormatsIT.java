@@ -101,7 +101,7 @@ class StoredFormatsIT {
         stop("before-upgrade");
 
         mall = mall.runByThisBuild(PROJECT);
-        mall.up(PAYMENT_WINDOW);
+        mall.up(PAYMENT_WINDOW, "--limits=wide");
         shop.logIn();
 
         OUT.printf("comparing %d values of version %s%n", before.size(), version);
@@ -123,7 +123,7 @@ class StoredFormatsIT {
         MallHome.deleteRecursively(keptLogs);
         mall = MallScript.of(release);
         MallHome.deleteRecursively(mall.directory());
-        mall.up(PAYMENT_WINDOW, "--port=" + RenamingProxy.SHOP_PORT);
+        mall.up(PAYMENT_WINDOW, "--limits=wide", "--port=" + RenamingProxy.SHOP_PORT);
     }
 
     private void stop(String stage) throws IOException {

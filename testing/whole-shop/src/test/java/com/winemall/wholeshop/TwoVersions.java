@@ -8,6 +8,7 @@ import com.winemall.local.command.ComponentStarter;
 import com.winemall.local.components.Component;
 import com.winemall.local.components.ComponentStopper;
 import com.winemall.local.components.Components;
+import com.winemall.local.components.Limits;
 import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Settings;
 import java.io.IOException;
@@ -25,7 +26,7 @@ final class TwoVersions implements AutoCloseable {
     private static final Path DIRECTORY = Path.of("target/killed-mall").toAbsolutePath();
 
     private static final Settings SETTINGS =
-            Settings.DEFAULT.withPaymentWindow(Duration.ofHours(1));
+            Settings.DEFAULT.withLimits(Limits.WIDE).withPaymentWindow(Duration.ofHours(1));
 
     private final MallHome home = new MallHome(PROJECT, DIRECTORY);
     private final Components present = new Components(home, SETTINGS, false);

@@ -11,6 +11,7 @@ import com.winemall.local.bench.Visitors;
 import com.winemall.local.client.LedgerClient;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.components.Component;
+import com.winemall.local.components.Limits;
 import com.winemall.local.ports.Port;
 import java.net.URI;
 import java.time.Duration;
@@ -125,24 +126,32 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var context = Context.current();
-        boolean passed =
-                switch (benchmark) {
-                    case PURCHASES -> benchPurchases(context);
-                    case ORDERS ->
-                            bench(context)
-                                    .orders(
-                                            requireNonNullElse(warmup, WARMUP),
-                                            requireNonNullElse(orders, ORDERS));
-                    case PAYMENTS ->
-                            bench(context)
-                                    .payments(
-                                            requireNonNullElse(warmup, WARMUP),
-                                            requireNonNullElse(orders, ORDERS));
-                    case RELEASE -> benchSale(context, Sale.Kind.RELEASE);
-                    case COUPONS -> benchSale(context, Sale.Kind.COUPONS);
-                };
-        return passed ? 0 : 1;
+        if (benchmark == Kind.RELEASE || benchmark == Kind.COUPONS) {
+            validateSaleOptions();
+        }
+        try (var settings =
+                DemoSettings.withLimits(
+                        Context.current(), Limits.WIDE, spec.commandLine().getOut())) {
+            return passesIn(settings.context()) ? 0 : 1;
+        }
+    }
+
+    private boolean passesIn(Context context) {
+        return switch (benchmark) {
+            case PURCHASES -> benchPurchases(context);
+            case ORDERS ->
+                    bench(context)
+                            .orders(
+                                    requireNonNullElse(warmup, WARMUP),
+                                    requireNonNullElse(orders, ORDERS));
+            case PAYMENTS ->
+                    bench(context)
+                            .payments(
+                                    requireNonNullElse(warmup, WARMUP),
+                                    requireNonNullElse(orders, ORDERS));
+            case RELEASE -> benchSale(context, Sale.Kind.RELEASE);
+            case COUPONS -> benchSale(context, Sale.Kind.COUPONS);
+        };
     }
 
     /// With a rate, there are enough clients to keep it.
@@ -172,7 +181,7 @@ public final class BenchCommand implements Callable<Integer> {
                 spec.commandLine().getOut());
     }
 
-    private boolean benchSale(Context context, Sale.Kind kind) {
+    private void validateSaleOptions() {
         if (pages < PAGES_MIN || pages > PAGES_MAX || lead < LEAD_MIN) {
             throw new CommandFailedException(
                     "--buyers must be between %d and %d, and --lead must be at least %d"
@@ -185,6 +194,9 @@ public final class BenchCommand implements Callable<Integer> {
             throw new CommandFailedException(
                     "--refreshes and --passwords must be percentages that total at most 100");
         }
+    }
+
+    private boolean benchSale(Context context, Sale.Kind kind) {
         var visitors = new Visitors(pages, Duration.ofSeconds(lead), refreshes, passwords);
         var gateways =
                 context.components().gateways().stream()

@@ -10,6 +10,7 @@ import com.winemall.local.client.SignUpClient;
 import com.winemall.local.components.Component;
 import com.winemall.local.components.Components;
 import com.winemall.local.components.JvmUsage;
+import com.winemall.local.components.Limits;
 import com.winemall.local.components.Settings;
 import com.winemall.local.demo.AllocationDemo;
 import com.winemall.local.demo.BallotDemo;
@@ -30,7 +31,6 @@ import java.io.PrintWriter;
 import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.IntFunction;
@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
             "Run a demo and verify the result. By default, 200 customers "
                     + "compete for 100 bottles, half of the winners pay, and the unpaid"
                     + " bottles go to customers who missed out.",
-            "Uses a short payment window while it runs.",
+            "Uses a short payment window and wide limits while it runs.",
             "With --gateway it runs against another mall and does not change its settings."
         })
 public final class DemoCommand implements Callable<Integer> {
@@ -139,8 +139,7 @@ public final class DemoCommand implements Callable<Integer> {
                             + "is placed. Despite failures and partial and duplicate "
                             + "deliveries, backorders are filled and ads resume.")
     int replenishment() throws InterruptedException {
-        var context = Context.current();
-        return verdict(
+        return withWideLimits(context ->
                 new ReplenishmentDemo(context.ports(), context.mall(), context.adminToken(), out())
                         .run());
     }
@@ -173,8 +172,7 @@ public final class DemoCommand implements Callable<Integer> {
                             + "second. Then 200 are added and 100 returned, and these go to the"
                             + " waitlist in order.")
     int coupons() throws InterruptedException {
-        var context = Context.current();
-        return verdict(
+        return withWideLimits(context ->
                 new CouponDemo(context.ports(), context.mall(), context.adminToken(), out()).run());
     }
 
@@ -183,17 +181,17 @@ public final class DemoCommand implements Callable<Integer> {
                     "A new customer verifies her age, wins the only bottle in a "
                             + "release, pays, and picks it up in store with a code.")
     int pickup() throws InterruptedException {
-        var context = Context.current();
-        var admin = context.adminToken();
-        return verdict(
-                new PickupDemo(
-                                context.mall(),
-                                new MailboxClient(context.ports().address(Port.MAILBOX)),
-                                admin,
-                                new CustomerFactory(context.ports(), admin).create(1).getFirst(),
-                                context.settings(),
-                                out())
-                        .run());
+        return withWideLimits(context -> {
+            var admin = context.adminToken();
+            return new PickupDemo(
+                            context.mall(),
+                            new MailboxClient(context.ports().address(Port.MAILBOX)),
+                            admin,
+                            new CustomerFactory(context.ports(), admin).create(1).getFirst(),
+                            context.settings(),
+                            out())
+                    .run();
+        });
     }
 
     @Command(
@@ -202,8 +200,7 @@ public final class DemoCommand implements Callable<Integer> {
                             + "do not respond or leave, and order-service is killed. The "
                             + "remaining bottles fill requests in order.")
     int allocation() throws InterruptedException {
-        var context = Context.current();
-        return verdict(
+        return withWideLimits(context ->
                 new AllocationDemo(
                                 context.ports(),
                                 context.mall(),
@@ -225,7 +222,7 @@ public final class DemoCommand implements Callable<Integer> {
         var verifier = context.home().project().resolve("docs/reference/VerifyAdmissions.java");
         var admin = context.adminToken();
         boolean passed;
-        try (var _ = DemoSettings.withProductionLimits(context, out())) {
+        try (var _ = DemoSettings.withLimits(context, Limits.PRODUCTION, out())) {
             passed = new BotsDemo(context.ports(), admin, verifier, out()).run();
         }
         return verdict(passed);
@@ -237,11 +234,11 @@ public final class DemoCommand implements Callable<Integer> {
                             + "customers order the same wine; some pay in the store, and "
                             + "product-service is killed. No bottle is handed over twice.")
     int pos() throws InterruptedException {
-        var context = Context.current();
-        Runnable crash = () -> crash(context, "product-service");
-        return verdict(
-                new PosDemo(context.ports(), context.mall(), context.adminToken(), crash, out())
-                        .run());
+        return withWideLimits(context -> {
+            Runnable crash = () -> crash(context, "product-service");
+            return new PosDemo(context.ports(), context.mall(), context.adminToken(), crash, out())
+                    .run();
+        });
     }
 
     @Command(
@@ -250,12 +247,12 @@ public final class DemoCommand implements Callable<Integer> {
                             + "twice, some are refunded, and order-service is killed while it "
                             + "issues the invoices. Invoice numbers stay gapless.")
     int invoices() throws InterruptedException {
-        var context = Context.current();
-        Runnable crash = () -> crash(context, "order-service");
-        return verdict(
-                new InvoicesDemo(
-                                context.ports(), context.mall(), context.adminToken(), crash, out())
-                        .run());
+        return withWideLimits(context -> {
+            Runnable crash = () -> crash(context, "order-service");
+            return new InvoicesDemo(
+                            context.ports(), context.mall(), context.adminToken(), crash, out())
+                    .run();
+        });
     }
 
     @Command(
@@ -269,18 +266,20 @@ public final class DemoCommand implements Callable<Integer> {
             throw new CommandFailedException(
                     "The ballot verifier requires Node.js 26 or newer. Install it first.");
         }
-        var context = Context.current();
-        var instances = context.components().instances("order-service");
-        return verdict(
-                new BallotDemo(
-                                context.ports(),
-                                context.mall(),
-                                context.adminToken(),
-                                new VerifyBallotScript(context.home().project()),
-                                () -> instances.forEach(Component::kill),
-                                () -> instances.forEach(it -> restart(context, it)),
-                                out())
-                        .run());
+        try (var settings = wideLimits()) {
+            var context = settings.context();
+            var instances = context.components().instances("order-service");
+            return verdict(
+                    new BallotDemo(
+                                    context.ports(),
+                                    context.mall(),
+                                    context.adminToken(),
+                                    new VerifyBallotScript(context.home().project()),
+                                    () -> instances.forEach(Component::kill),
+                                    () -> instances.forEach(it -> restart(context, it)),
+                                    out())
+                            .run());
+        }
     }
 
     @Command(
@@ -297,35 +296,57 @@ public final class DemoCommand implements Callable<Integer> {
                                     "Number of three-minute rounds (default: ${DEFAULT-VALUE}).")
                     int rounds)
             throws InterruptedException {
-        var context = Context.current();
-        var components = context.components();
-        List<Component> victims = new ArrayList<>();
-        Stream.of("kafka", "postgres", "redis", "payments")
-                .map(context::component)
-                .forEach(victims::add);
-        var extraInstances =
-                Components.scalable().stream()
-                        .flatMap(service -> components.instances(service).stream().skip(1))
-                        .toList();
-        if (extraInstances.isEmpty() || rounds < SoakDemo.ROUNDS_MIN || !JvmUsage.isAvailable()) {
+        if (extraInstancesOf(Context.current()).isEmpty()
+                || rounds < SoakDemo.ROUNDS_MIN
+                || !JvmUsage.isAvailable()) {
             throw new CommandFailedException(
                     "This demo needs Linux, at least %d rounds, and %s"
                             .formatted(
                                     SoakDemo.ROUNDS_MIN, Invocation.command("up --instances 2")));
         }
-        victims.addAll(extraInstances);
-        var survivors =
-                components.services().stream().filter(it -> !extraInstances.contains(it)).toList();
-        return verdict(
-                new SoakDemo(
-                                context.ports(),
-                                context.mall(),
-                                context.adminToken(),
-                                victims,
-                                survivors,
-                                component -> crash(context, component.name()),
-                                out())
-                        .run(rounds));
+        return withWideLimits(context -> {
+            var extraInstances = extraInstancesOf(context);
+            var servers =
+                    Stream.of("kafka", "postgres", "redis", "payments").map(context::component);
+            var victims = Stream.concat(servers, extraInstances.stream()).toList();
+            var survivors =
+                    context.components().services().stream()
+                            .filter(it -> !extraInstances.contains(it))
+                            .toList();
+            return new SoakDemo(
+                            context.ports(),
+                            context.mall(),
+                            context.adminToken(),
+                            victims,
+                            survivors,
+                            component -> crash(context, component.name()),
+                            out())
+                    .run(rounds);
+        });
+    }
+
+    private static List<Component> extraInstancesOf(Context context) {
+        return Components.scalable().stream()
+                .flatMap(service -> context.components().instances(service).stream().skip(1))
+                .toList();
+    }
+
+    /// Runs a demo, and returns the exit code.
+    private int withWideLimits(DemoRun demo) throws InterruptedException {
+        boolean passed;
+        try (var settings = wideLimits()) {
+            passed = demo.passesIn(settings.context());
+        }
+        return verdict(passed);
+    }
+
+    private DemoSettings wideLimits() {
+        return DemoSettings.withLimits(Context.current(), Limits.WIDE, out());
+    }
+
+    private interface DemoRun {
+
+        boolean passesIn(Context context) throws InterruptedException;
     }
 
     /// Kills a component, and returns when it runs again.

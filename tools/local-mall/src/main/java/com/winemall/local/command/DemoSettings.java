@@ -1,14 +1,16 @@
 package com.winemall.local.command;
 
 import com.winemall.local.components.Component;
+import com.winemall.local.components.Limits;
 import com.winemall.local.components.Settings;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 
-/// Restarts a service with the settings that a demo needs, and with the previous ones when this is
-/// closed or the command is interrupted.
+/// Restarts services with the settings that a demo or a benchmark needs, and with the previous ones
+/// when this is closed or the command is interrupted.
 ///
-/// The demo's settings are stored as the mall's meanwhile, so that `./mall up` notices them after a
+/// These settings are stored as the mall's meanwhile, so that `./mall up` notices them after a
 /// crash.
 final class DemoSettings implements AutoCloseable {
 
@@ -20,64 +22,66 @@ final class DemoSettings implements AutoCloseable {
 
     private final Context original;
     private final Context changed;
-    private final String service;
     private final PrintWriter out;
     private boolean isApplied;
 
-    private DemoSettings(Context original, Settings settings, String service, PrintWriter out) {
+    private DemoSettings(Context original, Settings settings, PrintWriter out) {
         this.original = original;
         this.changed = original.with(settings);
-        this.service = service;
         this.out = out;
     }
 
-    /// Keeps the payment window if it is already short. Returns when order-service is ready.
+    /// Like [#withWindow], but keeps the payment window if it is already short.
     static DemoSettings withShortWindow(Context context, PrintWriter out) {
         var current = context.settings().paymentWindow();
         boolean isShort = current.compareTo(SHORT_MIN) >= 0 && current.compareTo(SHORT_MAX) <= 0;
         return withWindow(context, isShort ? current : SHORT, out);
     }
 
-    /// Returns when order-service runs with this payment window.
+    /// Returns when the mall runs with this payment window and wide limits.
     static DemoSettings withWindow(Context context, Duration window, PrintWriter out) {
-        return new DemoSettings(
-                        context, context.settings().withPaymentWindow(window), "order-service", out)
-                .apply("a payment window of %d s".formatted(window.toSeconds()));
+        var settings = context.settings().withLimits(Limits.WIDE).withPaymentWindow(window);
+        return new DemoSettings(context, settings, out)
+                .apply("wide limits and a payment window of %d s".formatted(window.toSeconds()));
     }
 
-    /// Returns when the gateway runs with the limits of a real shop.
-    static DemoSettings withProductionLimits(Context context, PrintWriter out) {
-        return new DemoSettings(context, context.settings().withProductionLimits(), "gateway", out)
-                .apply("production limits");
+    /// Returns when the mall runs with these limits.
+    static DemoSettings withLimits(Context context, Limits limits, PrintWriter out) {
+        return new DemoSettings(context, context.settings().withLimits(limits), out)
+                .apply(limits + " limits");
+    }
+
+    /// Returns the changed mall. A process that is started through it keeps these settings.
+    Context context() {
+        return changed;
     }
 
     Duration paymentWindow() {
         return changed.settings().paymentWindow();
     }
 
-    /// Returns when the service is ready with its previous settings.
+    /// Returns when the services are ready with their previous settings.
     @Override
     public void close() {
         if (restore()) {
-            new ComponentStarter(original.home(), out)
-                    .start(original.components().instances(service));
+            new ComponentStarter(original.home(), out).start(affectedIn(original));
         }
     }
 
     private synchronized DemoSettings apply(String change) {
         if (!changed.settings().equals(original.settings())) {
+            original.requireRunning();
             Runtime.getRuntime().addShutdownHook(new Thread(this::restore, "restore-settings"));
             isApplied = true;
-            out.printf("restarting %s with %s%n", service, change);
+            out.printf("restarting with %s%n", change);
             out.flush();
             changed.settings().save(changed.home());
-            new ComponentStarter(changed.home(), out)
-                    .restart(changed.components().instances(service));
+            new ComponentStarter(changed.home(), out).restart(affectedIn(changed));
         }
         return this;
     }
 
-    /// Does not wait until the service is ready, so that Ctrl-C ends the command quickly.
+    /// Does not wait until the services are ready, so that Ctrl-C ends the command quickly.
     ///
     /// @return whether the demo's settings were still in force
     private synchronized boolean restore() {
@@ -85,10 +89,21 @@ final class DemoSettings implements AutoCloseable {
             return false;
         }
         isApplied = false;
-        out.printf("restarting %s with its previous settings%n", service);
+        out.println("restarting with the previous settings");
         out.flush();
         original.settings().save(original.home());
-        original.components().instances(service).parallelStream().forEach(Component::restart);
+        affectedIn(original).parallelStream().forEach(Component::restart);
         return true;
+    }
+
+    /// Only order-service reads the payment window.
+    private List<Component> affectedIn(Context context) {
+        var services =
+                changed.settings().limits() == original.settings().limits()
+                        ? List.of("order-service")
+                        : Limits.SERVICES;
+        return services.stream()
+                .flatMap(it -> context.components().instances(it).stream())
+                .toList();
     }
 }

@@ -3,6 +3,7 @@ package com.winemall.local.command;
 import com.winemall.embedded.TcpProxy;
 import com.winemall.local.components.ComponentStopper;
 import com.winemall.local.components.Components;
+import com.winemall.local.components.Limits;
 import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Settings;
 import com.winemall.local.ports.Port;
@@ -64,7 +65,7 @@ final class ScaleBenchCommand implements Callable<Integer> {
         validate(context);
         var project = checkout == null ? context.home().project() : checkout.toAbsolutePath();
         var home = new MallHome(project, context.home().directory().resolve("scale"));
-        var components = new Components(home, Settings.DEFAULT, false);
+        var components = new Components(home, Settings.DEFAULT.withLimits(Limits.WIDE), false);
         var out = spec.commandLine().getOut();
         var starter = new ComponentStarter(home, out);
         Runtime.getRuntime()

@@ -7,6 +7,7 @@ import com.winemall.local.client.UnexpectedResponseException;
 import com.winemall.local.components.Component;
 import com.winemall.local.components.ComponentStopper;
 import com.winemall.local.components.Components;
+import com.winemall.local.components.Limits;
 import com.winemall.local.components.Probe;
 import com.winemall.local.components.Settings;
 import com.winemall.local.country.Country;
@@ -65,8 +66,9 @@ public final class UpCommand implements Runnable {
 
     @Option(
             names = "--limits",
-            description = "Rate limits: wide (for load tests from one address) or production.")
-    String limits = Settings.DEFAULT.limits();
+            description =
+                    "Limits: local (none per IP address; the default), wide (also none per customer) or production.")
+    Limits limits = Settings.DEFAULT.limits();
 
     @Option(
             names = "--adult-check",
@@ -176,9 +178,7 @@ public final class UpCommand implements Runnable {
     }
 
     private Settings settings(Context before) {
-        if (!List.of("wide", "production").contains(limits)) {
-            throw new CommandFailedException("--limits must be wide or production, not " + limits);
-        }
+
         if (!List.of("OFF", "ORDER", "ACCESS").contains(adultCheck)) {
             throw new CommandFailedException(
                     "--adult-check must be OFF, ORDER or ACCESS, not " + adultCheck);

@@ -5,7 +5,7 @@ import com.winemall.local.ports.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
@@ -64,11 +64,10 @@ final class AllInOneProcess {
         }
     }
 
-    private void writeSettings() {
-        try {
-            Files.write(settingsFile(home), settings.get());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /// Replaces the file atomically, because another service may be starting and reading it.
+    private synchronized void writeSettings() {
+        var text = String.join("\n", settings.get()) + "\n";
+        MallHome.replace(
+                settingsFile(home), out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
     }
 }

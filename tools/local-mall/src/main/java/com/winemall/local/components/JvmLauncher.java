@@ -209,9 +209,7 @@ final class JvmLauncher {
     /// Settings for all services. Each uses those that it knows.
     private List<String> commonSettings() {
         List<String> command = new ArrayList<>();
-        command.add(
-                "--spring.profiles.active="
-                        + (settings.hasProductionLimits() ? "local" : "local,wide-limits"));
+        command.add("--spring.profiles.active=" + settings.limits().profiles);
         command.add("--spring.config.additional-location=file:" + sharedFiles().serviceDefaults());
         command.add("--server.address=127.0.0.1");
         command.add("--winemall.web.drain=" + DRAIN);

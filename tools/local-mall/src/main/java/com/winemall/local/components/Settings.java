@@ -1,6 +1,5 @@
 package com.winemall.local.components;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.winemall.local.country.Country;
 import com.winemall.local.ports.Ports;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -18,8 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// @param portOffset see [Ports#offset]
 /// @param replacedPorts see [Ports#replaced]
 /// @param country the code of the country in which the mall sells
-/// @param limits the limits profile: `wide` lets one address act as thousands of customers, and
-///   `production` has the real limits
+/// @param limits which of a real shop's limits apply
 /// @param adultCheck the age check mode: `OFF`, `ORDER` or `ACCESS`
 /// @param oneProcess whether all services share one process
 /// @param scale number of instances by service; services with one instance are absent
@@ -31,7 +29,7 @@ public record Settings(
         String country,
         Duration paymentWindow,
         Duration unattendedPaymentWindow,
-        String limits,
+        Limits limits,
         String adultCheck,
         boolean oneProcess,
         Map<String, Integer> scale)
@@ -47,7 +45,7 @@ public record Settings(
                     Country.KOREA.code(),
                     Duration.ofMinutes(5),
                     Duration.ofHours(24),
-                    "wide",
+                    Limits.LOCAL,
                     "OFF",
                     false,
                     Map.of());
@@ -68,10 +66,6 @@ public record Settings(
                 .build();
     }
 
-    public Settings withProductionLimits() {
-        return withLimits("production");
-    }
-
     public Settings withInstances(String service, int count) {
         Map<String, Integer> other = new HashMap<>(scale);
         if (count == 1) {
@@ -84,11 +78,6 @@ public record Settings(
 
     public int instances(String service) {
         return scale.getOrDefault(service, 1);
-    }
-
-    @JsonIgnore
-    public boolean hasProductionLimits() {
-        return limits.equals("production");
     }
 
     /// A setting that is newer than the stored file has its default.

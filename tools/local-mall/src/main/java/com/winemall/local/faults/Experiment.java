@@ -166,10 +166,26 @@ final class Experiment {
         }
     }
 
+    /// Declined cards leave orders unpaid, so the customers soon reach their limits. New customers
+    /// then take their place.
     private OpenOrder place(int customer, OrderRequest request) {
-        var token = visit().customers().get(customer).accessToken();
-        var order = mall.post("/api/orders", token, request).expect(202).body();
-        return new OpenOrder(order.get("id").asString(), token);
+        for (boolean isRetry = false; ; isRetry = true) {
+            var current = visit();
+            var token = current.customers().get(customer).accessToken();
+            var response = mall.post("/api/orders", token, request);
+            if (isRetry
+                    || !(response.hasCode("UNPAID_LIMIT_REACHED")
+                            || response.hasCode("ORDERING_PAUSED"))) {
+                return new OpenOrder(response.expect(202).body().get("id").asString(), token);
+            }
+            end(current);
+        }
+    }
+
+    private synchronized void end(Visit limited) {
+        if (limited.equals(visit)) {
+            visit = null;
+        }
     }
 
     /// Settles a customer's orders, oldest first, until one is still pending.

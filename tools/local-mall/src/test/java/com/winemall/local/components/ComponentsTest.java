@@ -100,7 +100,11 @@ class ComponentsTest {
                 """);
 
         assertThat(Settings.load(home))
-                .contains(Settings.DEFAULT.withPort(8099).withOneProcess(true));
+                .contains(
+                        Settings.DEFAULT
+                                .withLimits(Limits.WIDE)
+                                .withPort(8099)
+                                .withOneProcess(true));
     }
 
     @ParameterizedTest
