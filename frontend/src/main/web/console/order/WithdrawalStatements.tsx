@@ -42,7 +42,7 @@ export const WithdrawalStatements = () => (
   />
 );
 
-const NamedOrder = ({ of: { orderId, orderNumber } }: { of: Statement }) => (
+const NamedOrder = ({ of: { orderId, orderNumber, bulk } }: { of: Statement }) => (
   <>
     <a
       href={
@@ -52,6 +52,7 @@ const NamedOrder = ({ of: { orderId, orderNumber } }: { of: Statement }) => (
       {orderNumber}
     </a>
     <p class="soft">{orderId ? words.matched : words.unmatched}</p>
+    {bulk && <p class="soft">{words.bulk}</p>}
   </>
 );
 

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///   settled by staff in another way
 /// @param orderId the order; absent until the number and the address match, or staff accept it
 /// @param settledAt when the statement was accepted or closed
+/// @param bulk whether its network had already sent 20 other statements that day
 @RecordBuilder
 record WithdrawalStatement(
         UUID id,
@@ -28,7 +29,8 @@ record WithdrawalStatement(
         String locale,
         Status status,
         @Nullable OrderId orderId,
-        @Nullable Instant settledAt)
+        @Nullable Instant settledAt,
+        boolean bulk)
         implements WithdrawalStatementBuilder.With {
 
     WithdrawalStatement accepted(OrderId order, Instant now) {

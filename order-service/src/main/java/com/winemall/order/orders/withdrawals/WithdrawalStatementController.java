@@ -65,10 +65,9 @@ class WithdrawalStatementController {
                     email. If the number and the address match a paid order, its returns start.
                     Staff review all other statements. The response is the same in both cases.
 
-                    A network can submit 20 statements a day.
+                    A statement that repeats an open or accepted one is merged into it.
                     """)
     @PermitAll
-    @ProblemCodes("429 TOO_MANY_REQUESTS")
     @PostMapping("/api/withdrawal-statements")
     @ResponseStatus(HttpStatus.ACCEPTED)
     StatementReceipt submit(@Valid @RequestBody NewStatement body, HttpServletRequest request) {
@@ -92,7 +91,11 @@ class WithdrawalStatementController {
 
     @Operation(
             summary = "List open withdrawal statements",
-            description = "Lists the statements that await a decision by staff, oldest first.")
+            description =
+                    """
+                    Lists the statements that await a decision by staff, oldest first. Those with
+                    `bulk` come last.
+                    """)
     @RolesAllowed("SUPPORT")
     @GetMapping("/api/withdrawal-statements")
     PageOf<WithdrawalStatement> list(@Valid Paging paging) {

@@ -13,7 +13,6 @@ import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.outbox.Outbox;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.RetryLaterException;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.UUID;
@@ -52,14 +51,19 @@ class WithdrawalStatementHandler {
 
     WithdrawalStatement receive(
             String name, String orderNumber, String email, String locale, String network) {
-        var now = clock.instant();
-        limiter.countStatement(network)
-                .ifPresent(wait -> {
-                    throw new RetryLaterException(CommonProblem.TOO_MANY_REQUESTS, wait);
-                });
+        boolean isBulk = limiter.isBulk(network, name, orderNumber, email);
         var statement =
                 new WithdrawalStatement(
-                        ids.next(), now, name, orderNumber, email, locale, Status.OPEN, null, null);
+                        ids.next(),
+                        clock.instant(),
+                        name,
+                        orderNumber,
+                        email,
+                        locale,
+                        Status.OPEN,
+                        null,
+                        null,
+                        isBulk);
         statements.add(statement);
         return statement;
     }
@@ -70,22 +74,22 @@ class WithdrawalStatementHandler {
     void process(UUID id, @Nullable OrderId match) {
         statements
                 .markProcessed(id)
-                .ifPresent(statement -> {
-                    var event =
-                            Optional.ofNullable(match)
-                                    .flatMap(order ->
-                                            orderChanges.change(order, it -> apply(statement, it)))
-                                    .orElseGet(() -> eventOf(statement, null, false));
-                    outbox.add(Outgoing.to(Topics.ORDER_NOTICES, id + "/received", event));
-                });
+                .flatMap(statement ->
+                        Optional.ofNullable(match)
+                                .flatMap(order ->
+                                        orderChanges.change(order, it -> apply(statement, it)))
+                                .orElseGet(() -> eventUnlessRepeated(statement, null)))
+                .ifPresent(event ->
+                        outbox.add(Outgoing.to(Topics.ORDER_NOTICES, id + "/received", event)));
     }
 
     /// Only an order's first statement starts returns. Otherwise a stranger could restart those
     /// that the customer has cancelled, or that staff have declined.
-    private WithdrawalStatementReceived apply(WithdrawalStatement statement, LockedOrder locked) {
+    private Optional<WithdrawalStatementReceived> apply(
+            WithdrawalStatement statement, LockedOrder locked) {
         var order = locked.order();
         if (statement.status() != Status.OPEN) {
-            return eventOf(statement, null, false);
+            return Optional.of(eventOf(statement, null, false));
         }
         var rules = locked.withdrawals();
         boolean isStarted =
@@ -95,11 +99,23 @@ class WithdrawalStatementHandler {
                 rules.coversWholeOrder()
                         ? statement.accepted(order.id(), clock.instant())
                         : statement.withOrderId(order.id());
-        return eventOf(statements.update(matched), order, isStarted);
+        statements.update(matched);
+        return isStarted
+                ? Optional.of(eventOf(matched, order, true))
+                : eventUnlessRepeated(matched, order);
+    }
+
+    /// Equal statements with the same effect are one, which keeps the time of the first. This is
+    /// decided after the match, because the order may have been paid since the first.
+    private Optional<WithdrawalStatementReceived> eventUnlessRepeated(
+            WithdrawalStatement statement, @Nullable Order match) {
+        return statements.deleteIfRepeated(statement.id())
+                ? Optional.empty()
+                : Optional.of(eventOf(statement, match, false));
     }
 
     /// Anyone can place unpaid orders with another's address, so only a paid order has its own
-    /// limit of receipts.
+    /// limit of receipts. Other bulk statements get none, or one network could use up all.
     ///
     /// @param match the matching order; null if there is none
     private WithdrawalStatementReceived eventOf(
@@ -115,7 +131,7 @@ class WithdrawalStatementHandler {
                 match == null ? null : match.customerId(),
                 (match != null && match.status().isPaid())
                         ? limiter.admitsReceiptFor(match.id())
-                        : limiter.admitsReceiptTo(statement.email()),
+                        : (!statement.bulk() && limiter.admitsReceiptTo(statement.email())),
                 isStarted,
                 statement.status() == Status.OPEN);
     }

@@ -10,13 +10,13 @@ import com.winemall.starter.security.FixedWindowCounter;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.Locale;
+import java.util.Map;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// The daily limits of the public withdrawal form. Only the sender's own network can get a
-/// statement rejected, so a stranger cannot lock a customer out. The other limits withhold only the
-/// email.
+/// The daily limits of the public withdrawal form. None of them rejects a statement, because a
+/// customer may share a network with anyone. They withhold its receipt, or mark it as bulk.
 @Component
 class WithdrawalStatementLimiter implements RetentionPolicyProvider {
 
@@ -35,14 +35,15 @@ class WithdrawalStatementLimiter implements RetentionPolicyProvider {
         this.uses = new FixedWindowCounter(jdbc, clock, table, Duration.ofDays(1));
     }
 
-    /// Counts a statement, and returns how long its network has to wait if it is one too many.
-    Optional<Duration> countStatement(String network) {
-        var key = keyOf("network " + network);
-        return uses.add(key) <= PER_NETWORK_MAX
-                ? Optional.empty()
-                : uses.counts(List.of(key)).values().stream()
-                        .map(FixedWindowCounter.Count::remaining)
-                        .findAny();
+    /// Counts a statement for its network, unless an equal one has been counted today.
+    ///
+    /// @param fields what the sender has entered
+    /// @return whether the network has exceeded its statements for today
+    boolean isBulk(String network, String... fields) {
+        var text = String.join("\n", fields).toLowerCase(Locale.ROOT);
+        int added = uses.add(keyOf("statement " + text)) == 1 ? 1 : 0;
+        return uses.add(Map.of(keyOf("network " + network), added)).values().stream()
+                .anyMatch(count -> count > PER_NETWORK_MAX);
     }
 
     boolean admitsReceiptFor(OrderId order) {

@@ -48,13 +48,14 @@ class WithdrawalStatementRepository implements RetentionPolicyProvider {
                 .optional();
     }
 
+    /// Bulk statements come last, so that a flood delays no other network.
     List<WithdrawalStatement> lease(Instant now, Instant until, int max) {
         return jdbc.sql(
                         """
                         update withdrawal_statement set due_at = :until
                         where id = any(array(select id from withdrawal_statement
                                              where due_at <= :now
-                                             order by due_at
+                                             order by bulk, due_at
                                              limit :max
                                              for update skip locked))
                         returning %s
@@ -83,6 +84,29 @@ class WithdrawalStatementRepository implements RetentionPolicyProvider {
                 .optional();
     }
 
+    /// Deletes a statement if an earlier one has the same texts, ignoring case, and the same status
+    /// and order. A closed statement stays.
+    ///
+    /// @return whether it was deleted
+    boolean deleteIfRepeated(UUID id) {
+        return jdbc.sql(
+                                """
+                                delete from withdrawal_statement as later
+                                where id = :id and status <> 'CLOSED'
+                                  and exists (select from withdrawal_statement as earlier
+                                              where lower(earlier.email) = lower(later.email)
+                                                and lower(earlier.order_number) = lower(later.order_number)
+                                                and lower(earlier.name) = lower(later.name)
+                                                and earlier.status = later.status
+                                                and earlier.order_id is not distinct from later.order_id
+                                                and earlier.bulk <= later.bulk
+                                                and earlier.id < later.id)
+                                """)
+                        .param("id", id)
+                        .update()
+                > 0;
+    }
+
     List<WithdrawalStatement> of(OrderId order) {
         return jdbc.sql(TABLE.select() + "where order_id = :order order by id")
                 .param("order", order.value())
@@ -94,8 +118,12 @@ class WithdrawalStatementRepository implements RetentionPolicyProvider {
         return jdbc.sql(
                         TABLE.select()
                                 + """
-                                where status = 'OPEN' and (:after::uuid is null or id > :after::uuid)
-                                order by id offset :offset limit :size
+                                where status = 'OPEN'
+                                  and (:after::uuid is null
+                                       or (bulk, id) > (exists (select from withdrawal_statement
+                                                                where id = :after::uuid and bulk),
+                                                        :after::uuid))
+                                order by bulk, id offset :offset limit :size
                                 """)
                 .param("after", paging.after())
                 .param("offset", paging.offset())
@@ -117,7 +145,7 @@ class WithdrawalStatementRepository implements RetentionPolicyProvider {
     }
 
     /// A statement about an order is part of its contract, also after the account is deleted. An
-    /// open one is never deleted.
+    /// open one is deleted only if it is bulk and matches no order, like an email in a spam folder.
     @Override
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
@@ -126,6 +154,10 @@ class WithdrawalStatementRepository implements RetentionPolicyProvider {
                 RetentionPolicy.forTable(
                         "withdrawal_statement",
                         "settled_at < :before and order_id is null",
+                        retention.notices()),
+                RetentionPolicy.forTable(
+                        "withdrawal_statement",
+                        "received_at < :before and bulk and order_id is null",
                         retention.notices()));
     }
 }

@@ -1,6 +1,7 @@
 package com.winemall.order.orders.withdrawals;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.WithdrawalStatementReceived;
@@ -10,6 +11,7 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TestResponse;
 import com.winemall.order.sales.InMemoryUserClient;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.test.TestTopic;
 import java.time.Instant;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The public withdrawal form.
 @OrderServiceTest
@@ -34,10 +37,12 @@ class WithdrawalStatementIT {
     private final TestTopic<WithdrawalStatementReceived> events =
             TestTopic.open(Topics.ORDER_NOTICES, WithdrawalStatementReceived.class);
 
+    private final JdbcClient jdbc;
     private final Client sender;
     private final String email;
 
-    WithdrawalStatementIT(InMemoryUserClient users, @LocalServerPort int port) {
+    WithdrawalStatementIT(InMemoryUserClient users, JdbcClient jdbc, @LocalServerPort int port) {
+        this.jdbc = jdbc;
         this.shop = new Shop(port);
         this.sender =
                 shop.visitor.with("X-Forwarded-For", "203.0.113." + NETWORKS.incrementAndGet());
@@ -69,7 +74,8 @@ class WithdrawalStatementIT {
                                 .delete("/api/withdrawals/" + it.get("id").asString())
                                 .expect(204));
         assertThat(flagsOf(submit(order.number(), email))).containsExactly(true, false, true);
-        assertThat(flagsOf(submit(order.number(), email))).containsExactly(false, false, true);
+        assertThat(flagsOf(submit("#" + order.number(), email)))
+                .containsExactly(false, false, true);
         assertThat(shop.get(order).has("hold")).isFalse();
     }
 
@@ -112,16 +118,62 @@ class WithdrawalStatementIT {
     }
 
     @Test
-    void a_mailbox_gets_three_receipts_a_day_and_a_network_can_send_twenty_statements() {
+    void a_mailbox_gets_three_receipts_a_day() {
         var mailbox = UUID.randomUUID().toString();
         IntStream.range(0, 20)
                 .forEach(n -> post(sender, "1", mailbox + "+" + n + "@example.com").expect(202));
 
-        post(sender, "1", email).assertProblem(429, "TOO_MANY_REQUESTS");
-
         assertThat(events.await(20, it -> it.email().startsWith(mailbox)))
                 .filteredOn(WithdrawalStatementReceived::acknowledge)
                 .hasSize(3);
+    }
+
+    @Test
+    void equal_statements_are_one_and_do_not_count_against_their_network() {
+        var first = submit("mistyped", email);
+
+        IntStream.range(0, 24)
+                .forEach(
+                        _ -> post(sender, "Mistyped ", email.toUpperCase(Locale.ROOT)).expect(202));
+
+        assertThat(processedOf(email)).containsExactly(first.statementId());
+        assertThat(submit("mistyped", "neighbour." + email).acknowledge()).isTrue();
+    }
+
+    @Test
+    void an_equal_statement_counts_again_once_the_order_is_paid() {
+        var order = shop.paymentRequested();
+        var unpaid = submit(order.number(), email);
+        post(sender, order.number(), email).expect(202);
+        assertThat(processedOf(email)).containsExactly(unpaid.statementId());
+
+        shop.pay(order);
+        var paid = submit(order.number(), email);
+        post(sender, order.number(), email).expect(202);
+
+        assertThat(paid.returnsStarted()).isTrue();
+        assertThat(processedOf(email)).containsExactly(unpaid.statementId(), paid.statementId());
+    }
+
+    @Test
+    void a_neighbours_flood_rejects_no_withdrawal_and_is_listed_last() {
+        var order = shop.paid();
+        IntStream.range(0, 20).forEach(n -> post(sender, "spam " + n, "spam." + email).expect(202));
+
+        var matching = submit(order.number(), email);
+        var mistyped = submit("mistyped", "other." + email);
+        post(shop.visitor.with("X-Forwarded-For", "198.51.100.7"), "1", "far." + email).expect(202);
+
+        assertThat(flagsOf(matching)).containsExactly(true, true, false);
+        assertThat(flagsOf(mistyped)).containsExactly(false, false, true);
+        var ids = open();
+        assertThat(ids)
+                .endsWith(
+                        processedOf("far." + email).getFirst().toString(),
+                        mistyped.statementId().toString());
+        var rest = shop.admin.get(PATH + "?after=" + ids.get(ids.size() - 2));
+        assertThat(rest.at("/content").findValuesAsString("bulk")).containsExactly("true");
+        assertThat(shop.admin.get(PATH + "?after=" + ids.getLast()).at("/content")).isEmpty();
     }
 
     @Test
@@ -141,6 +193,18 @@ class WithdrawalStatementIT {
         assertThat(response.body().propertyNames()).containsExactly("receivedAt");
         Instant at = response.time("receivedAt");
         return events.await(it -> it.receivedAt().equals(at));
+    }
+
+    /// Returns an address's statements once all of them have been processed.
+    private List<UUID> processedOf(String address) {
+        var from = "from withdrawal_statement where lower(email) = lower(?)";
+        await().until(() ->
+                jdbc.sql("select count(due_at) " + from).param(address).query(Long.class).single()
+                        == 0);
+        return jdbc.sql("select id " + from + " order by id")
+                .param(address)
+                .query(RecordMapper.column(UUID.class))
+                .list();
     }
 
     private static TestResponse post(Client from, String number, String address) {
