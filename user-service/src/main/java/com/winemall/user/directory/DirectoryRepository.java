@@ -30,6 +30,10 @@ class DirectoryRepository {
             where lower(name) = lower(:text) or email_key = lower(:text)
                or guest and lower(email collate "C") = lower(:text) or shared_email_key = lower(:text)
             """;
+
+    /// A guest exists from the click on the checkout's button, even if the order is then rejected.
+    private static final String IS_LISTED = "(not guest or orders_seen_at is not null)";
+
     private static final String NEWEST = "order by id desc limit 1000";
 
     private final JdbcClient jdbc;
@@ -92,7 +96,7 @@ class DirectoryRepository {
     }
 
     MatchingUsers matching(UserFilter filter) {
-        var matching = "from user_account where " + condition(filter);
+        var matching = "from user_account where " + IS_LISTED + " and " + condition(filter);
         var order = Boolean.TRUE.equals(filter.byName()) ? "lower(name), id" : "id desc";
         var ids =
                 jdbc.sql(

@@ -1,5 +1,6 @@
 package com.winemall.user.guest;
 
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
@@ -48,6 +49,22 @@ class GuestRepository {
                 .param("max", max)
                 .query(RecordMapper.column(UUID.class))
                 .set();
+    }
+
+    /// Also marks unconfirmed accounts, because they can become guests. Locks in ID order.
+    void markFirstOrders(List<CustomerId> customers, Instant now) {
+        jdbc.sql(
+                        """
+                        update user_account set orders_seen_at = :now
+                        where id = any(array(select id from user_account
+                                             where id = any(:ids::uuid[])
+                                               and not email_confirmed and orders_seen_at is null
+                                             order by id
+                                             for no key update))
+                        """)
+                .param("now", utc(now))
+                .param("ids", texts(customers, CustomerId::value))
+                .update();
     }
 
     void markOrdersSeen(UUID id, Instant now) {
