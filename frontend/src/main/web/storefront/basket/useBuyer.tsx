@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { Field, type Fields } from "../../common/Field";
-import { get } from "../../common/session";
+import { get, isRejection } from "../../common/session";
 import { user, remember } from "../../common/user";
 import { accountTexts, loginTexts, orderTexts } from "../../messages/later";
 import { NameField } from "../account/AccountFields";
@@ -86,7 +86,12 @@ export function useBuyer() {
       if (!hasSession.current) await signUpAsGuest(buyer, authRetry);
       hasSession.current = true;
       if (buyer.marketing)
-        await authRetry.withRetry(() => requestSubscription({ email: buyer.email }));
+        await authRetry
+          .withRetry(() => requestSubscription({ email: buyer.email }))
+          .catch((error: unknown) => {
+            // The mailing list's limit must not stop an order.
+            if (!isRejection(error, "SUBSCRIPTION_LIMIT_REACHED")) throw error;
+          });
       remember(await authRetry.withRetry(() => get("/api/users/me")));
     },
   };

@@ -17,6 +17,11 @@ public interface UserProblem {
 
     Problem SIGN_UP_REQUIRED =
             new Problem("SIGN_UP_REQUIRED", 422, "The address has no account yet");
+    Problem SUBSCRIPTION_LIMIT_REACHED =
+            new Problem(
+                    "SUBSCRIPTION_LIMIT_REACHED",
+                    429,
+                    "Too many subscriptions come from this network");
     Problem NOT_A_GUEST = new Problem("NOT_A_GUEST", 409, "The customer is not a guest");
     Problem CORRECTION_LIMIT_REACHED =
             new Problem("CORRECTION_LIMIT_REACHED", 409, "The address cannot be corrected again");

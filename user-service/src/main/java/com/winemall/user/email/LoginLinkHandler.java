@@ -22,16 +22,19 @@ public class LoginLinkHandler {
     private final EmailTokenRepository tokens;
     private final AccessLinkSender links;
     private final ClaimAccountHandler claimAccount;
+    private final MailboxQuota quota;
 
     LoginLinkHandler(
             UserRepository users,
             EmailTokenRepository tokens,
             AccessLinkSender links,
-            ClaimAccountHandler claimAccount) {
+            ClaimAccountHandler claimAccount,
+            MailboxQuota quota) {
         this.users = users;
         this.tokens = tokens;
         this.links = links;
         this.claimAccount = claimAccount;
+        this.quota = quota;
     }
 
     /// An account that a link must not open gets a password reset link, so that its owner does not
@@ -39,9 +42,12 @@ public class LoginLinkHandler {
     ///
     /// @param language the language of the email if the address has no account
     public void send(EmailAddress email, Language language) {
+        boolean mayEmailNewAddress = quota.takeForLoginRequest();
         var user = users.findLockedByEmailKey(email.key()).orElse(null);
         if (user == null) {
-            links.sendSignUpLink(email, language);
+            if (mayEmailNewAddress) {
+                links.sendSignUpLink(email, language);
+            }
         } else if (user.logsInByLink()) {
             links.sendLoginLink(user);
         } else {

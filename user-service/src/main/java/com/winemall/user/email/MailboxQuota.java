@@ -4,6 +4,8 @@ import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.security.FixedWindowCounter;
 import com.winemall.starter.web.ClientNetwork;
+import com.winemall.starter.web.RetryLaterException;
+import com.winemall.user.UserProblem;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.User;
 import com.winemall.user.secret.ServiceSecret;
@@ -34,6 +36,13 @@ public class MailboxQuota implements RetentionPolicyProvider {
     /// stranger who uses them up takes nothing from the owner.
     static final int SUBSCRIPTION_LINKS_MAX = 5;
 
+    /// The subscription links that one client network can request in a day, for all mailboxes.
+    static final int SUBSCRIPTIONS_PER_NETWORK_MAX = 20;
+
+    /// The login links that one client network can request in a day before addresses without an
+    /// account get no more. It is higher, because a customer may need such a link to pay.
+    static final int LOGIN_LINKS_PER_NETWORK_MAX = 100;
+
     private final FixedWindowCounter links;
     private final ServiceSecret secret;
 
@@ -62,8 +71,27 @@ public class MailboxQuota implements RetentionPolicyProvider {
     /// Counts a link that subscribes the address to marketing emails.
     ///
     /// @return false if the mailbox has had its links for today
+    /// @throws RetryLaterException `SUBSCRIPTION_LIMIT_REACHED` if the client's network has
     boolean takeForSubscription(EmailAddress email) {
-        return count(keyOf(email, " to subscribe")) <= SUBSCRIPTION_LINKS_MAX;
+        if (count(keyOf(email, " to subscribe")) > SUBSCRIPTION_LINKS_MAX) {
+            return false;
+        }
+        var key = hashOf(currentNetwork() + " subscribes");
+        if (links.add(key) > SUBSCRIPTIONS_PER_NETWORK_MAX) {
+            var count = links.counts(List.of(key)).get(key);
+            throw new RetryLaterException(
+                    UserProblem.SUBSCRIPTION_LIMIT_REACHED,
+                    count == null ? Duration.ZERO : count.remaining());
+        }
+        return true;
+    }
+
+    /// Counts a request for a login link, whether or not its address has an account, so that the
+    /// count reveals nothing.
+    ///
+    /// @return false if the client's network has had its links to new addresses for today
+    boolean takeForLoginRequest() {
+        return count(currentNetwork() + " logs in") <= LOGIN_LINKS_PER_NETWORK_MAX;
     }
 
     /// Counts a notice about an account, if its address is not confirmed.
@@ -76,18 +104,26 @@ public class MailboxQuota implements RetentionPolicyProvider {
     }
 
     private boolean take(String scope, EmailAddress email) {
-        var request = (ServletRequestAttributes) RequestContextHolder.currentRequestAttributes();
-        var network = ClientNetwork.of(request.getRequest());
         var mailbox = keyOf(email, scope);
-        return count(network + " " + mailbox) <= LINKS_MAX && count(mailbox) <= TOTAL_LINKS_MAX;
+        return count(currentNetwork() + " " + mailbox) <= LINKS_MAX
+                && count(mailbox) <= TOTAL_LINKS_MAX;
     }
 
     private static String keyOf(EmailAddress email, String scope) {
         return email.mailbox() + (email.value().contains("+") ? " tagged" : "") + scope;
     }
 
+    private static String currentNetwork() {
+        var request = (ServletRequestAttributes) RequestContextHolder.currentRequestAttributes();
+        return ClientNetwork.of(request.getRequest());
+    }
+
     private long count(String key) {
-        return links.add(FixedWindowCounter.keyOf(secret.hmac(Purpose.MAILBOXES, key)));
+        return links.add(hashOf(key));
+    }
+
+    private String hashOf(String key) {
+        return FixedWindowCounter.keyOf(secret.hmac(Purpose.MAILBOXES, key));
     }
 
     @Override

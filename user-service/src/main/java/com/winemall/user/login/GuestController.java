@@ -88,7 +88,8 @@ class GuestController {
                     """
                     Returns 202 for any address. Emails a single-use `/login-link?token=` link,
                     valid for one day, unless the address has an account with a password, a login
-                    provider or a staff role. Such an account gets a password reset link.
+                    provider or a staff role. Such an account gets a password reset link. After 100
+                    requests from a network in a day, an address without an account gets nothing.
                     """)
     @PermitAll
     @PostMapping("/api/auth/login-links")
