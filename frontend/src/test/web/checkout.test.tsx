@@ -1,6 +1,6 @@
 import { render } from "preact";
 import { act } from "preact/test-utils";
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import type { MixedCase, Order, OrderCheckout, PriceQuote, Wine } from "../../main/web/common/api";
 import { pushedCheckouts } from "../../main/web/common/live";
 import type { User } from "../../main/web/common/user";
@@ -320,15 +320,42 @@ test("singles and mixed cases share their stock", async () => {
 });
 
 test("a basket with too many products keeps them, and can be ordered once enough are removed", async () => {
-  for (let i = 0; i < 19; i++) addToBasket(wineOf(`wine-${i}`, 10_000), 1);
+  for (let i = 0; i < 99; i++) addToBasket(wineOf(`wine-${i}`, 10_000), 1);
 
   await showBasket();
 
   expect(root.textContent).toContain("Remove 1 product to continue.");
   expect(input(".primary")).toBeNull();
-  expect(basket.get()).toHaveLength(21);
+  expect(basket.get()).toHaveLength(101);
   await act(() => removeFromBasket(barolo));
   expect(input(".primary")).not.toBeNull();
+});
+
+test("the basket names a limit and its scarce wines before the order is placed", async () => {
+  const problem = {
+    status: 409,
+    code: "UNPAID_LIMIT_REACHED",
+    limit: 24,
+    unpaid: 0,
+    scarceProductIds: ["barolo"],
+  };
+  const headers = { "Content-Type": "application/problem+json" };
+  vi.stubGlobal("fetch", async (_: string, { body }: { body: string }) =>
+    body.includes("barolo")
+      ? new Response(JSON.stringify(problem), { status: 409, headers })
+      : new Response(null, { status: 204 }),
+  );
+  onTestFinished(() => void vi.unstubAllGlobals());
+
+  await showBasket();
+
+  await vi.waitFor(() => expect(root.textContent).toContain("In short supply: barolo."));
+  expect(root.textContent).toContain(
+    "limited to 24 bottles until you have paid. Please order fewer, or ask",
+  );
+  expect(placeOrder).not.toHaveBeenCalled();
+  await act(() => removeFromBasket(barolo));
+  expect(root.textContent).not.toContain("short supply");
 });
 
 test("a basket that has sold out cannot be ordered", async () => {

@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { fill, messages, type Message } from "../messages";
 import { day, time } from "./format";
 import { ResendLink } from "./ResendLink";
-import type { Problem } from "./session";
+import { isLoggedIn, type Problem } from "./session";
 import { shop } from "./shop";
 import { adultCheck } from "./user";
 
@@ -11,13 +11,15 @@ export function Failure({ of: problem }: { of: Problem | undefined }) {
   if (!problem) return null;
   const problemTexts: Record<
     string,
-    Message<{ country: string; code: string }>
+    Message<{ country: string; code: string; limit: number; unpaid: number }>
   > = messages.problems;
   return (
     <p class="notice danger" role="alert">
       {fill(problemTexts[problem.code] ?? messages.problem, {
         country: shop.country,
         code: problem.code,
+        limit: problem.limit ?? 0,
+        unpaid: problem.unpaid ?? 0,
       })}{" "}
       {problem.code === "INVALID_REQUEST" && !!problem.errors?.length && (
         <InvalidFields errors={problem.errors} />
@@ -30,7 +32,9 @@ export function Failure({ of: problem }: { of: Problem | undefined }) {
       {["ORDERING_PAUSED", "SHOP_ON_HOLIDAY"].includes(problem.code) &&
         problem.until &&
         messages.retry.from({ time: time(problem.until), day: day(problem.until) })}
-      {["EMAIL_NOT_CONFIRMED", "NETWORK_LIMIT_REACHED"].includes(problem.code) && <ResendLink />}
+      {["EMAIL_NOT_CONFIRMED", "NETWORK_LIMIT_REACHED"].includes(problem.code) && isLoggedIn() && (
+        <ResendLink />
+      )}
       {problem.code === "ADULT_CHECK_REQUIRED" && (
         <a href={adultCheck()}>{messages.adultCheck.title}</a>
       )}

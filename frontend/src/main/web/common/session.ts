@@ -33,6 +33,10 @@ export type Problem = Omit<Api["Problem"], "errors"> & {
   url?: string;
   /** A proof of work that has to be solved before a sign-up. */
   challenge?: { challenge: string; salt: string; maxnumber: number };
+  /** The limit on unpaid bottles, the bottles in other orders, and the products that count. */
+  limit?: number;
+  unpaid?: number;
+  scarceProductIds?: string[];
   /** The time until which such requests are rejected. */
   until?: string;
   /** The number of seconds to wait, from the header `Retry-After`. */

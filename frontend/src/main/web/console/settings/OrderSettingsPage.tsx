@@ -92,7 +92,7 @@ function LimitFields({ limits }: { limits: Settings["limits"] }) {
   const setting = settingsIn("LIMITS", limits);
   return (
     <>
-      <SettingField {...setting("bottlesMax")} hint={words.noLimitHint} />
+      <SettingField {...setting("bottlesMax")} hint={words.unpaidBottlesHint} />
       <div class="side-by-side">
         <SettingField {...setting("lapsedOrdersMax")} hint={words.noLimitHint} />
         <SettingField {...setting("pause")} hint={words.pauseHint} unit="minutes" />

@@ -21,6 +21,7 @@ import { fulfilmentIn, useFulfilmentChoice } from "../useFulfilmentChoice";
 import { usePromoCode } from "../usePromoCode";
 import { updateWine, type BasketLine } from "./basket";
 import { reportStock } from "./BasketLines";
+import { LimitNotice } from "./LimitNotice";
 import { buy, interruptedPurchase, type Purchase } from "./purchase";
 import { Sum } from "./Sum";
 import { useBillingChoice } from "./useBillingChoice";
@@ -183,6 +184,7 @@ export function Checkout({ basket, onRejected, children }: Props) {
             {age.field}
             {!shop.ageToConfirm && !currentUser?.adult && <p class="soft">{text.ageCheck}</p>}
             {rejected && <Rejection of={rejected} />}
+            {!isBusy && !problem && <LimitNotice lines={lines} promoCode={promo?.code} />}
             <PayBar
               label={text.orderAndPay({ amount: money(total) })}
               total={total}

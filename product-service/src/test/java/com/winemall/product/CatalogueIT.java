@@ -311,12 +311,14 @@ class CatalogueIT {
     void the_lookup_for_replacements_counts_the_bottles_of_a_wine_that_is_off_sale() {
         var wine = wines.add(Map.of("country", country, "forSale", false));
 
-        http.get()
-                .uri("/lookups/stock/" + wine)
+        http.post()
+                .uri("/lookups/stock")
                 .header(ServiceKeys.HEADER, TestTokens.SERVICE_KEY)
+                .contentType(MediaType.APPLICATION_JSON)
+                .body("[\"%s\",\"%s\"]".formatted(wine, UUID.randomUUID()))
                 .exchange()
-                .expectBody()
-                .json("{\"units\":10,\"available\":0}");
+                .expectBody(String.class)
+                .isEqualTo("{\"%s\":{\"units\":10,\"available\":0}}".formatted(wine));
     }
 
     @Test

@@ -44,6 +44,7 @@ public final class PublicPaths {
                     "/api/users",
                     "/api/users/confirmations",
                     "/api/price-quotes",
+                    "/api/orders/limit-checks",
                     "/api/withdrawal-statements",
                     "/api/addresses/quotes",
                     "/api/addresses/searches",

@@ -25,7 +25,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.jdbc.core.RowMapper;
@@ -142,13 +144,17 @@ public class ProductQueryRepository {
         return select(id).query(products()).optional();
     }
 
-    StockLookupApi.UnclaimedUnits unclaimed(ProductId id) {
-        var units =
-                select(id)
-                        .query(RecordMapper.of(Units.class))
-                        .optional()
-                        .orElse(new Units(id, 0, false));
-        return new StockLookupApi.UnclaimedUnits(units.unclaimed, units.available());
+    Map<UUID, StockLookupApi.UnclaimedUnits> unclaimedById(Set<UUID> ids) {
+        return select(List.copyOf(ids), clock.instant())
+                .query(RecordMapper.of(Units.class))
+                .list()
+                .stream()
+                .collect(
+                        Collectors.toMap(
+                                it -> it.id().value(),
+                                it ->
+                                        new StockLookupApi.UnclaimedUnits(
+                                                it.unclaimed(), it.available())));
     }
 
     /// Unknown ids are left out.

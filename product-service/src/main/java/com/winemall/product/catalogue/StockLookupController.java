@@ -1,15 +1,16 @@
 package com.winemall.product.catalogue;
 
-import com.winemall.contracts.ProductId;
 import com.winemall.starter.clients.api.product.StockLookupApi;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Provides stock levels to order-service, for replacements, and to notification-service, for all
-/// wines. The paths have no route from outside.
+/// Provides stock levels to order-service, for the wines of an order, and to notification-service,
+/// for all wines. The paths have no route from outside.
 @RestController
 class StockLookupController implements StockLookupApi {
 
@@ -21,8 +22,8 @@ class StockLookupController implements StockLookupApi {
 
     @RolesAllowed(AccessRules.SERVICE)
     @Override
-    public UnclaimedUnits unclaimed(UUID id) {
-        return queries.unclaimed(new ProductId(id));
+    public Map<UUID, UnclaimedUnits> unclaimed(Set<UUID> ids) {
+        return queries.unclaimedById(ids);
     }
 
     @RolesAllowed(AccessRules.SERVICE)

@@ -11,6 +11,7 @@ public final class CataloguePaths {
                     "/api/products/**",
                     "/api/mixed-cases/**",
                     "/api/price-quotes",
+                    "/api/orders/limit-checks",
                     "/api/sales/**",
                     "/api/allocations/**",
                     "/api/coupon-campaigns/**");

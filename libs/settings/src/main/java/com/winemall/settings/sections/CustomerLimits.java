@@ -5,8 +5,8 @@ import java.time.Duration;
 /// The limits on stock that one customer can reserve without paying. Orders from sales are
 /// excluded, because sales have their own limits.
 ///
-/// @param bottlesMax the maximum number of bottles across a customer's unpaid orders; 0 for no
-///   limit
+/// @param bottlesMax the maximum number of bottles across a customer's unpaid orders and
+///   backorders, beyond which the customer can order only well-stocked wine; 0 for no limit
 /// @param lapsedOrdersMax the maximum number of orders that may end unpaid within `pause`; 0 for no
 ///   limit
 /// @param pause how long a customer who reaches `lapsedOrdersMax` cannot order, as an ISO 8601

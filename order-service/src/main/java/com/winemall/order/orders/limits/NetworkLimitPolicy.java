@@ -51,12 +51,10 @@ public class NetworkLimitPolicy {
     /// @return the rejected orders
     public Map<OrderId, Outcome> admit(List<PlaceOrder> commands) {
         var limits = settings.get().limits();
-        Map<String, List<Order>> byNetwork = new HashMap<>();
+        Map<String, List<PlaceOrder>> byNetwork = new HashMap<>();
         for (var command : commands) {
             if (command.network() != null && limits.limitUnpaidOrders()) {
-                byNetwork
-                        .computeIfAbsent(command.network(), _ -> new ArrayList<>())
-                        .add(command.order());
+                byNetwork.computeIfAbsent(command.network(), _ -> new ArrayList<>()).add(command);
             }
         }
         if (byNetwork.isEmpty()) {
@@ -68,6 +66,7 @@ public class NetworkLimitPolicy {
             var admitted = withinLimits(network, orders, limits);
             unpaidOrders.addToNetwork(network, admitted);
             orders.stream()
+                    .map(PlaceOrder::order)
                     .filter(order -> !admitted.contains(order))
                     .forEach(
                             order -> rejections.put(order.id(), new Outcome.NetworkLimitReached()));
@@ -75,7 +74,19 @@ public class NetworkLimitPolicy {
         return rejections;
     }
 
-    private List<Order> withinLimits(String network, List<Order> orders, CustomerLimits limits) {
+    /// Returns what [#admit] would say now about an order, without a lock and without recording it.
+    public Optional<Outcome.Rejection> preview(PlaceOrder command) {
+        var limits = settings.get().limits();
+        var network = command.network();
+        return network != null
+                        && limits.limitUnpaidOrders()
+                        && withinLimits(network, List.of(command), limits).isEmpty()
+                ? Optional.of(new Outcome.NetworkLimitReached())
+                : Optional.empty();
+    }
+
+    private List<Order> withinLimits(
+            String network, List<PlaceOrder> commands, CustomerLimits limits) {
         var unpaid =
                 unpaidOrders.ofNetwork(
                         network,
@@ -85,17 +96,22 @@ public class NetworkLimitPolicy {
             return new ArrayList<>();
         }
         var bottlesMax = new Bottles(CUSTOMERS_PER_NETWORK * limits.bottlesMax());
-        var bottles = unpaid.bottles();
+        var units = unpaid.units();
         var codes = new ArrayList<>(unpaidOrders.unpaidPromoCodesOfNetwork(network));
         List<Order> admitted = new ArrayList<>();
-        for (var order : orders) {
-            var withOrder = bottles.plus(packSizes.countedTowardsLimit(order));
+        for (var command : commands) {
+            var order = command.order();
+            var ordered = UnpaidUnits.of(order);
             var code = order.checkout().promoCode();
-            boolean hasTooManyBottles = limits.bottlesMax() > 0 && withOrder.exceeds(bottlesMax);
+            boolean hasTooManyBottles =
+                    limits.bottlesMax() > 0
+                            && !units.scarceBeyond(
+                                            bottlesMax, ordered, command.available(), packSizes::of)
+                                    .isEmpty();
             if (!hasTooManyBottles
                     && (code == null || usesOf(code, codes) < UNPAID_PROMO_CODE_USES_MAX)) {
                 admitted.add(order);
-                bottles = withOrder;
+                units = units.plus(ordered);
                 Optional.ofNullable(code).ifPresent(codes::add);
             }
         }

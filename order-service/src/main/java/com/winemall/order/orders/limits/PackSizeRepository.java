@@ -1,9 +1,7 @@
 package com.winemall.order.orders.limits;
 
-import com.winemall.contracts.Bottles;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
-import com.winemall.order.orders.core.order.Order;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.lock.QueryLock;
 import com.winemall.starter.database.pubsub.ChannelListener;
@@ -97,12 +95,5 @@ public class PackSizeRepository implements ChannelListener {
 
     public boolean isGoods(ProductId product) {
         return of(product) == 0;
-    }
-
-    /// Counts an order for the limits on unpaid bottles. An item of goods counts as one bottle, or
-    /// a customer could hold all of them without paying.
-    public Bottles countedTowardsLimit(Order order) {
-        return Bottles.sum(
-                order.lines(), line -> line.units().toBottles(Math.max(1, of(line.productId()))));
     }
 }

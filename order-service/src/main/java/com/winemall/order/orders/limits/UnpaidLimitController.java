@@ -60,8 +60,8 @@ class UnpaidLimitController {
             summary = "Retrieve a customer's unpaid bottle limit",
             description =
                     """
-                    The limit applies across all unpaid orders; 0 means no limit. Orders placed or
-                    granted by staff can exceed it.
+                    The limit applies across all unpaid orders and backorders; 0 means no limit.
+                    Well-stocked wine, and orders placed or granted by staff, can exceed it.
                     """)
     @RolesAllowed("SUPPORT")
     @GetMapping

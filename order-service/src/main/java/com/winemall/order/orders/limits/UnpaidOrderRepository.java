@@ -3,8 +3,8 @@ package com.winemall.order.orders.limits;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.order.orders.core.order.Order;
@@ -34,12 +34,12 @@ public class UnpaidOrderRepository implements RetentionPolicyProvider {
     /// ever.
     private static final int QUICK_CANCELLATIONS_FREE = 3;
 
-    private static final String UNPAID = "status in ('PENDING', 'NOTPAYED', 'PAYING')";
+    private static final String UNPAID =
+            "status in ('PENDING', 'BACKORDERED', 'NOTPAYED', 'PAYING')";
     private static final String OF_CUSTOMERS =
             "customer_order where customer_id = any(:holders::uuid[]) and ";
 
-    private static final RecordMapper<Unpaid> UNPAID_ROW =
-            RecordMapper.of(Unpaid.class).flatten(Bottles.class).rename("count", "bottles");
+    private static final RecordMapper<CountedRow> COUNTED_ROW = RecordMapper.of(CountedRow.class);
 
     private final JdbcClient jdbc;
 
@@ -77,7 +77,7 @@ public class UnpaidOrderRepository implements RetentionPolicyProvider {
     /// @param lapsedMax how many orders may end unpaid
     /// @param since the cut-off time; orders that ended unpaid earlier are ignored
     /// @return customers without such orders are left out
-    public Map<CustomerId, Unpaid> of(Set<CustomerId> customers, int lapsedMax, Instant since) {
+    Map<CustomerId, Unpaid> of(Set<CustomerId> customers, int lapsedMax, Instant since) {
         return count("customer_id", OF_CUSTOMERS + "sale_id is null", customers, lapsedMax, since)
                 .entrySet()
                 .stream()
@@ -89,7 +89,7 @@ public class UnpaidOrderRepository implements RetentionPolicyProvider {
 
     /// Like [#of], but counts only the orders that were to be paid at pick-up or by transfer,
     /// including those of sales.
-    public Unpaid withOfflinePayment(CustomerId customer, int lapsedMax, Instant since) {
+    Unpaid withOfflinePayment(CustomerId customer, int lapsedMax, Instant since) {
         return count(
                         "customer_id",
                         OF_CUSTOMERS + "offline_payment is not null",
@@ -100,7 +100,7 @@ public class UnpaidOrderRepository implements RetentionPolicyProvider {
     }
 
     /// Like [#of], for all unconfirmed customers of a client network together.
-    public Unpaid ofNetwork(String network, int lapsedMax, Instant since) {
+    Unpaid ofNetwork(String network, int lapsedMax, Instant since) {
         var orders =
                 "order_network join customer_order on id = order_id where network = any(:holders::text[])";
         return count("network", orders, Set.of(network), lapsedMax, since)
@@ -115,10 +115,7 @@ public class UnpaidOrderRepository implements RetentionPolicyProvider {
                 .sql(
                         """
                         with counted as (
-                            select %s as holder, updated_at,
-                                   (select sum((line ->> 'quantity')::integer * greatest(pack_size.bottles, 1))
-                                    from jsonb_array_elements(lines) as line
-                                    left join pack_size on product_id = (line ->> 'productId')::uuid) as bottles,
+                            select %s as holder, updated_at, lines,
                                    %s as unpaid,
                                    updated_at > :since and reinstated_as is null
                                    and (status = 'TIMEOUT'
@@ -134,16 +131,19 @@ public class UnpaidOrderRepository implements RetentionPolicyProvider {
                                         or updated_at <= customer_order.placed_at + interval '1 minute') as quick
                             from %s),
                         numbered as (
-                            select holder, updated_at, bottles, unpaid,
+                            select holder, updated_at, lines, unpaid,
                                    ended_unpaid and (not quick or :free < row_number() over (
                                        partition by holder, ended_unpaid, quick order by updated_at)) as lapsed
                             from counted
                             where unpaid or ended_unpaid)
                         select holder::text,
-                               coalesce(sum(bottles) filter (where unpaid), 0) as bottles,
+                               coalesce(jsonb_agg(jsonb_build_object('productId', line -> 'productId',
+                                                                     'quantity', line -> 'quantity'))
+                                            filter (where line is not null), '[]') as lines,
                                (array_agg(updated_at order by updated_at desc)
                                     filter (where lapsed))[:lapsedMax] as lapsed_at
                         from numbered
+                        left join jsonb_array_elements(lines) as line on unpaid
                         group by holder
                         """
                                 .formatted(holder, UNPAID, orders))
@@ -151,10 +151,10 @@ public class UnpaidOrderRepository implements RetentionPolicyProvider {
                 .param("lapsedMax", lapsedMax)
                 .param("free", QUICK_CANCELLATIONS_FREE)
                 .param("since", utc(since))
-                .query((row, _) -> Map.entry(row.getString("holder"), UNPAID_ROW.mapRow(row, 0)))
+                .query(COUNTED_ROW)
                 .list()
                 .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+                .collect(Collectors.toMap(CountedRow::holder, CountedRow::unpaid));
     }
 
     /// Returns the promo code of each unpaid order in [#ofNetwork] that has one.
@@ -219,12 +219,27 @@ public class UnpaidOrderRepository implements RetentionPolicyProvider {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /// @param bottles the bottles and items of goods in pending or payable orders
+    /// @param units the units in pending, backordered or payable orders
     /// @param lapsedAt when the first of the last `lapsedMax` unpaid orders ended; absent if there
     ///   were fewer
-    public record Unpaid(Bottles bottles, @Nullable Instant lapsedAt) {
+    record Unpaid(UnpaidUnits units, @Nullable Instant lapsedAt) {
 
-        public static final Unpaid NOTHING = new Unpaid(Bottles.NONE, null);
+        static final Unpaid NOTHING = new Unpaid(UnpaidUnits.NONE, null);
+    }
+
+    /// @param lines the lines of all unpaid orders
+    private record CountedRow(String holder, List<OrderLine> lines, @Nullable Instant lapsedAt) {
+
+        Unpaid unpaid() {
+            var units =
+                    lines.stream()
+                            .collect(
+                                    Collectors.toMap(
+                                            OrderLine::productId,
+                                            OrderLine::quantity,
+                                            Integer::sum));
+            return new Unpaid(new UnpaidUnits(units), lapsedAt);
+        }
     }
 
     public record CustomerAndProduct(CustomerId customerId, ProductId productId) {}

@@ -1,15 +1,18 @@
 package com.winemall.order.orders.placement;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.OrderWatcherRegistry;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.storage.OrderRepository;
+import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.order.orders.web.OrderViewAssembler;
 import com.winemall.order.shop.ShopOpenGate;
+import com.winemall.starter.involvement.NoStaffInvolvement;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -17,19 +20,23 @@ import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.idempotency.SafeToRepeat;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -38,6 +45,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /// The order endpoints. Placing an order starts its saga asynchronously. A client can wait for the
@@ -46,6 +54,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/orders")
 class OrderController {
+
+    /// A customer without orders.
+    private static final CustomerId VISITOR = new CustomerId(new UUID(0, 0));
 
     private final NewOrderService newOrders;
     private final ShopOpenGate shopOpenGate;
@@ -79,7 +90,7 @@ class OrderController {
                     processes it asynchronously. Send `Prefer: wait=5` to wait up to that many
                     seconds for the outcome (maximum 30).
 
-                    **Items.** An order has 1 to 20 lines of 1 to 999 units each. `whenOutOfStock:
+                    **Items.** An order has 1 to 100 lines of 1 to 999 units each. `whenOutOfStock:
                     "BACKORDER"` allows a backorder, which is limited to one line and requires a
                     confirmed email address. A backorder's coupon is validated immediately, and
                     redeemed when the order is filled if it is still valid.
@@ -101,8 +112,10 @@ class OrderController {
 
                     - `BACKORDER_LIMIT_REACHED` (with `max` and `backordered`): the customer would
                       exceed the backorder limit for the wine, 12 bottles or cases by default.
-                    - `UNPAID_LIMIT_REACHED` (with `unpaid` and `limit`): the customer would exceed
-                      the limit on unpaid bottles.
+                    - `UNPAID_LIMIT_REACHED` (with `unpaid`, `limit` and `scarceProductIds`): the
+                      scarce wines of this order and the bottles in the customer's unpaid orders and
+                      backorders together exceed the limit. A wine is scarce if the customer would
+                      have more than half of its available stock unpaid.
                     - `ORDERING_PAUSED` (with `until`): several of the customer's orders ended
                       unpaid.
                     - `NETWORK_LIMIT_REACHED`: the customer's email address is unconfirmed, and such
@@ -153,6 +166,39 @@ class OrderController {
             }
             return timeout == null ? accepted : accepted(watch.await(timeout, order), timeout);
         }
+    }
+
+    @Operation(
+            summary = "Check an order against the limits",
+            description =
+                    """
+                    Takes the body of `POST /api/orders`, and returns the problem that a limit on
+                    unpaid orders or backorders would cause now, or else 204. It places and
+                    reserves nothing. An anonymous caller is checked as a new guest.
+                    """)
+    @PermitAll
+    @SafeToRepeat
+    @NoStaffDecision
+    @NoStaffInvolvement
+    @ProblemCodes({
+        "409 BACKORDER_LIMIT_REACHED",
+        "409 COUNTRY_NOT_SERVED",
+        "409 FULFILMENT_NOT_POSSIBLE",
+        "409 NETWORK_LIMIT_REACHED",
+        "409 ORDERING_PAUSED",
+        "409 UNPAID_LIMIT_REACHED",
+        "409 WINE_REQUIRED"
+    })
+    @PostMapping("/limit-checks")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void checkLimits(
+            @Nullable Caller caller,
+            HttpServletRequest request,
+            @Valid @RequestBody NewOrder body) {
+        body.requireOneLineToBackorder();
+        var customer = caller == null ? VISITOR : caller.id();
+        newOrders.requireWithinLimits(
+                caller, request, orderFactory.buildOrder(body, customer, null, List.of(), null));
     }
 
     private static ResponseEntity<OrderView> accepted(Order order, @Nullable Duration timeout) {

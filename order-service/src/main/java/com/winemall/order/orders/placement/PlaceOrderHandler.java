@@ -158,16 +158,20 @@ public class PlaceOrderHandler implements CommitOwner {
 
     private Map<OrderId, Outcome> checkLimits(List<PlaceOrder> commands) {
         var rejections =
-                new HashMap<>(
+                new HashMap<OrderId, Outcome>(
                         limits.check(
-                                commands.stream().map(PlaceOrder::order).toList(),
-                                order -> order.terms().origin() == OrderOrigin.STAFF));
+                                commands, order -> order.terms().origin() == OrderOrigin.STAFF));
         rejections.putAll(
                 networkLimits.admit(
                         commands.stream()
                                 .filter(it -> !rejections.containsKey(it.order().id()))
                                 .toList()));
         return rejections;
+    }
+
+    /// Returns the limit that would reject a customer's order now. It changes nothing.
+    Optional<Outcome.Rejection> preview(PlaceOrder command) {
+        return limits.preview(command).or(() -> networkLimits.preview(command));
     }
 
     private static boolean isFirstAttempt(PlaceOrder command, Set<IdempotencyKey> newKeys) {
@@ -178,7 +182,7 @@ public class PlaceOrderHandler implements CommitOwner {
     /// Places a staff-granted order in the caller's transaction. It may exceed the customer's limit
     /// of unpaid bottles, but is rejected while the customer's ordering is paused.
     public Outcome placeGranted(Order order) {
-        var rejection = limits.check(List.of(order), _ -> true).get(order.id());
+        var rejection = limits.check(List.of(PlaceOrder.granted(order)), _ -> true).get(order.id());
         if (rejection != null) {
             return rejection;
         }
@@ -189,7 +193,8 @@ public class PlaceOrderHandler implements CommitOwner {
     /// Returns, for each order, the most units that it could have within its customer's limit of
     /// unpaid orders. Other orders of these customers wait until the transaction ends.
     public Map<OrderId, Integer> unitsAllowed(Collection<Order> orders) {
-        var rejections = limits.check(orders, _ -> false);
+        var rejections =
+                limits.check(orders.stream().map(PlaceOrder::granted).toList(), _ -> false);
         return orders.stream()
                 .collect(
                         Collectors.toMap(

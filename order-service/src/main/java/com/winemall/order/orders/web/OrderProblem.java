@@ -111,12 +111,18 @@ public interface OrderProblem {
                             NETWORK_LIMIT_REACHED,
                             "Confirm your email address to order now, or try again later");
             case PlaceOrder.Outcome.InProgress _ -> IdempotencyService.inProgress();
-            case PlaceOrder.Outcome.TooManyUnpaid(var bottles, var limit) ->
+            case PlaceOrder.Outcome.TooManyUnpaid(var bottles, var limit, var scarce) ->
                     new ProblemException(
                             UNPAID_LIMIT_REACHED,
-                            "At most %d bottles can be ordered and unpaid; you have %d. Pay or cancel an order first, or ask the shop for a higher limit"
+                            "Scarce wine is limited to %d unpaid bottles, and your other orders have %d. Order less of it, or ask the shop for a higher limit"
                                     .formatted(limit.count(), bottles.count()),
-                            Map.of("unpaid", bottles.count(), "limit", limit.count()));
+                            Map.of(
+                                    "unpaid",
+                                    bottles.count(),
+                                    "limit",
+                                    limit.count(),
+                                    "scarceProductIds",
+                                    scarce.stream().sorted().toList()));
             case PlaceOrder.Outcome.Paused(var until) ->
                     new ProblemException(
                             ORDERING_PAUSED,

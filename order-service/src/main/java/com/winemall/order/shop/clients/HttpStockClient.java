@@ -15,11 +15,14 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 
-/// Without a response, the saga alone decides about a replacement, and no order is reinstated.
+/// Without a response, the saga alone decides about a replacement, no order is reinstated, and an
+/// order beyond the limit on unpaid bottles has to be retried.
 @Component
 class HttpStockClient implements StockClient {
 
     private static final Logger log = LoggerFactory.getLogger(HttpStockClient.class);
+
+    private static final UnclaimedUnits UNKNOWN_WINE = new UnclaimedUnits(0, 0);
 
     private final ServiceClientFactory clients;
 
@@ -41,12 +44,18 @@ class HttpStockClient implements StockClient {
             Collection<ProductId> wines, ToIntFunction<UnclaimedUnits> units) {
         var stock = clients.withServiceKey(StockLookupApi.class, ShopService.PRODUCTS);
         try {
+            var found =
+                    stock.unclaimed(
+                            wines.stream().map(ProductId::value).collect(Collectors.toSet()));
             return wines.stream()
                     .distinct()
                     .collect(
                             Collectors.toMap(
                                     wine -> wine,
-                                    wine -> units.applyAsInt(stock.unclaimed(wine.value()))));
+                                    wine ->
+                                            units.applyAsInt(
+                                                    found.getOrDefault(
+                                                            wine.value(), UNKNOWN_WINE))));
         } catch (RestClientException e) {
             log.atWarn()
                     .addKeyValue("reason", e.getMostSpecificCause().getClass().getSimpleName())

@@ -71,8 +71,9 @@ class OrderLimitPolicyIT {
         }
     }
 
-    private Map<OrderId, PlaceOrder.Outcome> check(List<Order> placed) {
-        return transaction.execute(_ -> limits.check(placed, _ -> false));
+    private Map<OrderId, PlaceOrder.Outcome.Rejection> check(List<Order> placed) {
+        return transaction.execute(
+                _ -> limits.check(placed.stream().map(PlaceOrder::granted).toList(), _ -> false));
     }
 
     private void lock(UUID customer) {

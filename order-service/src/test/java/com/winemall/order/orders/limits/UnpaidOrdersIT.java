@@ -6,20 +6,27 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.pricing.PricedLine;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.topic.Topics;
+import com.winemall.order.Client;
+import com.winemall.order.InMemoryStockClient;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TestResponse;
 import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.test.TestClock;
+import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -30,11 +37,16 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 @OrderServiceTest
 class UnpaidOrdersIT {
 
+    private static final String CHECKS = "/api/orders/limit-checks";
+    private static final String NETWORK = "198.51.100.36";
+
     private final JdbcClient jdbc;
+    private final InMemoryStockClient stock;
     @AutoClose private final Shop shop;
 
-    UnpaidOrdersIT(JdbcClient jdbc, @LocalServerPort int port) {
+    UnpaidOrdersIT(JdbcClient jdbc, InMemoryStockClient stock, @LocalServerPort int port) {
         this.jdbc = jdbc;
+        this.stock = stock;
         this.shop = new Shop(port);
     }
 
@@ -142,6 +154,122 @@ class UnpaidOrdersIT {
                 .expect(202);
 
         assertThat(order(1).expect(409).number("unpaid")).isEqualTo(1000);
+    }
+
+    @Test
+    void a_first_order_of_a_hundred_well_stocked_wines_exceeds_the_limit() {
+        var lines =
+                Stream.generate(() -> new OrderLine(wineWithStock(24), 12))
+                        .limit(100)
+                        .toArray(OrderLine[]::new);
+
+        shop.visitor.post(CHECKS, Shop.linesOf(lines)).expect(204);
+        shop.customer.post(CHECKS, Shop.linesOf(lines)).expect(204);
+        var placed =
+                shop.customer
+                        .withKey(UUID.randomUUID().toString())
+                        .post("/api/orders", Shop.linesOf(lines));
+
+        assertThat(placed.expect(202).at("/lines")).hasSize(100);
+        shop.customer.order(wineWithStock(100), 36).expect(202);
+        assertThat(order(1).expect(409).number("unpaid")).isEqualTo(1236);
+    }
+
+    @Test
+    void the_check_names_the_scarce_wine_as_the_order_does_and_places_nothing() {
+        var scarce = wineWithStock(1500);
+        var body =
+                Shop.linesOf(
+                        new OrderLine(scarce, 999),
+                        new OrderLine(ALMAVIVA, 2),
+                        new OrderLine(wineWithStock(100), 6));
+
+        var responses =
+                List.of(
+                        shop.visitor.post(CHECKS, body),
+                        shop.customer.post(CHECKS, body),
+                        shop.customer.post("/api/orders", body));
+        shop.customer.post(CHECKS, Shop.linesOf(new OrderLine(scarce, 999))).expect(204);
+
+        for (var response : responses) {
+            response.assertProblem(409, "UNPAID_LIMIT_REACHED");
+            assertThat(response.number("unpaid")).isZero();
+            assertThat(response.at("/scarceProductIds").valueStream().map(it -> it.asString()))
+                    .containsExactlyInAnyOrder(scarce.toString(), ALMAVIVA.toString());
+        }
+        assertThat(shop.customer.get("/api/orders").at("/content")).isEmpty();
+    }
+
+    @Test
+    void many_orders_at_once_get_half_of_a_well_stocked_wine() {
+        var wine = wineWithStock(3000);
+
+        var responses = atOnce(30, _ -> shop.customer.order(wine, 100));
+
+        assertThat(responses.stream().filter(it -> it.status() == 202)).hasSize(15);
+    }
+
+    @Test
+    void the_guests_of_a_network_get_half_of_a_wine_and_leave_their_neighbours_the_others() {
+        var wine = wineWithStock(8000);
+        for (int i = 0; i < 4; i++) {
+            neighbour().order(wine, 999).expect(202);
+        }
+
+        shop.visitor
+                .with("X-Forwarded-For", NETWORK)
+                .post(CHECKS, Shop.linesOf(new OrderLine(wine, 5)))
+                .assertProblem(409, "NETWORK_LIMIT_REACHED");
+        neighbour().order(wine, 5).assertProblem(409, "NETWORK_LIMIT_REACHED");
+        neighbour().order(wineWithStock(100), 36).expect(202);
+    }
+
+    @Test
+    void without_the_stock_only_an_order_beyond_the_limit_has_to_be_retried() {
+        var wine = wineWithStock(5000);
+        stock.setDown(true);
+        try {
+            shop.customer.order(wine, 999).expect(202);
+            shop.customer.order(wine, 2).assertProblem(503, "SERVICE_UNAVAILABLE");
+        } finally {
+            stock.setDown(false);
+        }
+
+        shop.customer.order(wine, 2).expect(202);
+    }
+
+    @Test
+    void a_waiting_backorder_counts_until_it_ends() {
+        var backorder =
+                shop.customer
+                        .post(
+                                "/api/orders",
+                                """
+                                {"lines":[{"productId":"%s","quantity":12}],"whenOutOfStock":"BACKORDER"}
+                                """
+                                        .formatted(wineWithStock(0)))
+                        .expect(202)
+                        .orderId();
+        jdbc.sql("update customer_order set status = 'BACKORDERED' where id = ?")
+                .param(backorder.value())
+                .update();
+
+        assertThat(order(989).expect(409).number("unpaid")).isEqualTo(12);
+
+        shop.saga.cancel(backorder, CancelReason.WAIT_EXPIRED);
+        await().untilAsserted(() -> order(989).expect(202));
+    }
+
+    private ProductId wineWithStock(int units) {
+        var wine = new ProductId(UUID.randomUUID());
+        stock.put(wine, units);
+        return wine;
+    }
+
+    private Client neighbour() {
+        return shop.customer
+                .withToken(TestTokens.unconfirmed(new CustomerId(UUID.randomUUID())))
+                .with("X-Forwarded-For", NETWORK);
     }
 
     private TestResponse order(int bottles) {

@@ -222,14 +222,15 @@ class OfflinePaymentIT {
     }
 
     @Test
-    void the_limits_of_unpaid_bottles_and_of_lapsed_orders_apply() {
+    void a_catalogue_order_is_not_checked_for_bottles_again_but_for_lapsed_orders() {
         var first = shop.paymentRequested();
         var second = shop.paymentRequested();
+        var third = shop.paymentRequested();
         var limits = (ObjectNode) shop.admin.get("/api/settings").at("/settings/limits");
         save("limits", limits.put("bottlesMax", 5).put("lapsedOrdersMax", 1).toString());
         chosen(first, "AT_PICKUP", shop.customer);
 
-        choose(second, "TRANSFER", shop.customer).assertProblem(409, "UNPAID_LIMIT_REACHED");
+        chosen(third, "TRANSFER", shop.customer);
         choose(first, "TRANSFER", shop.customer).expect(200);
 
         shop.saga.cancel(first, CancelReason.PAYMENT_TIMEOUT);

@@ -347,6 +347,7 @@ class GuestsIT extends Journey {
     @Test
     void the_guests_of_one_network_share_their_unpaid_bottles_until_they_confirm() {
         useTheDefaultLimits();
+        wine = merchant.addWine(100);
 
         var outcomes =
                 Shopper.atOnce(
@@ -362,6 +363,58 @@ class GuestsIT extends Journey {
                         "NETWORK_LIMIT_REACHED");
         var confirmed = shop.signUpWithLink(email).login().token();
         network.post("/api/orders", confirmed, Map.of("lines", List.of(wine.line(24)))).expect(202);
+    }
+
+    @Test
+    void with_the_default_limits_a_guest_buys_three_dozen_unless_the_wine_is_scarce() {
+        useTheDefaultLimits();
+        var scarce = Map.of("lines", List.of(merchant.addWine(40).line(36)));
+
+        var check = network.post("/api/orders/limit-checks", null, scarce).expect(409);
+        guest(email).buy(wine, 36);
+
+        assertThat(check.hasCode("UNPAID_LIMIT_REACHED")).isTrue();
+    }
+
+    @Test
+    void a_guest_joins_the_customer_list_with_the_first_order() {
+        var visitor = guest(email);
+        var buyer = guest(email);
+
+        buyer.order(wine, 1);
+
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(merchant.read("/api/users/directory/ids?limit=10").toString())
+                                .contains(buyer.id())
+                                .doesNotContain(visitor.id()));
+    }
+
+    @Test
+    void an_order_of_a_hundred_wines_is_quoted_and_paid() {
+        useTheDefaultLimits();
+        var order =
+                Map.of(
+                        "lines",
+                        Stream.generate(() -> merchant.addWine(6).line(1)).limit(100).toList(),
+                        "fulfilment",
+                        PICKUP.get("fulfilment"));
+        var token = guest(email).login().token();
+
+        var quote =
+                network.post("/api/price-quotes", token, Map.of("lines", order.get("lines")))
+                        .expect(200)
+                        .body();
+        var placed =
+                network.post("/api/orders", token, order, Map.of("Prefer", "wait=30"))
+                        .expect(202)
+                        .body();
+        var path = "/api/orders/" + placed.get("id").asString();
+        network.pay(path, token, "tok_ok").expect(200, 202);
+
+        assertThat(placed.get("subtotal")).isEqualTo(quote.get("subtotal"));
+        eventually().until(() -> merchant.read(path).get("status").asString().equals("PREPARING"));
+        shop.awaitEmails(email, "ORDER_PAID");
     }
 
     @Test
