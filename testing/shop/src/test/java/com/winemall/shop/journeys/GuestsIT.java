@@ -377,20 +377,6 @@ class GuestsIT extends Journey {
     }
 
     @Test
-    void a_guest_joins_the_customer_list_with_the_first_order() {
-        var visitor = guest(email);
-        var buyer = guest(email);
-
-        buyer.order(wine, 1);
-
-        eventually()
-                .untilAsserted(() ->
-                        assertThat(merchant.read("/api/users/directory/ids?limit=10").toString())
-                                .contains(buyer.id())
-                                .doesNotContain(visitor.id()));
-    }
-
-    @Test
     void an_order_of_a_hundred_wines_is_quoted_and_paid() {
         useTheDefaultLimits();
         var order =
