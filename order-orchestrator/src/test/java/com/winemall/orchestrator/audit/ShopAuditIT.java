@@ -211,16 +211,13 @@ class ShopAuditIT {
     }
 
     @Test
-    void a_payable_order_without_stock_until_its_hold_would_have_expired() {
+    void a_payable_order_without_stock() {
         var order = mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
         services.stubFact(orderIs(order, "NOTPAYED"));
         clock.advance(GRACE.plusMillis(1));
-        var before = check(PAYABLE_ORDER_HAS_STOCK);
 
-        clock.advance(OtherServices.PAYMENT_WINDOW.plus(Duration.ofSeconds(60)));
-
-        assertThat(before.detail()).isEqualTo(order.orderId() + " is accepted, but holds no stock");
-        assertThat(check(PAYABLE_ORDER_HAS_STOCK).holds()).isTrue();
+        assertThat(check(PAYABLE_ORDER_HAS_STOCK).detail())
+                .isEqualTo(order.orderId() + " is accepted, but holds no stock");
     }
 
     @Test

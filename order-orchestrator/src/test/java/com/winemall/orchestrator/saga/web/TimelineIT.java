@@ -447,7 +447,7 @@ class TimelineIT {
     }
 
     @Test
-    void a_payment_that_came_too_late() {
+    void a_payment_for_stock_that_was_lost() {
         var order = mall.bringTo(SagaState.COMMIT_STOCK, mall.anOrder());
         mall.reply(lost(order));
         mall.awaitCommand(order, ReleaseStock.class);
@@ -460,7 +460,7 @@ class TimelineIT {
                         ended(
                                 "PAYMENT",
                                 "STOCK_LOST",
-                                "Your payment arrived after your reservation expired. We will refund it."),
+                                "Because of a problem on our side, the wine was no longer reserved. We will refund your payment."),
                         STOCK_RELEASED,
                         over(
                                 "STOCK_LOST",
