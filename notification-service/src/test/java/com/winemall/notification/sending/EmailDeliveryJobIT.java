@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.contracts.CancelReason;
 import com.winemall.notification.email.Addressee;
 import com.winemall.notification.email.Email;
 import com.winemall.notification.email.EmailDatabase;
@@ -499,8 +500,29 @@ class EmailDeliveryJobIT {
     }
 
     @Test
-    void a_postponed_email_is_retried_and_fails_after_the_last_attempt() {
+    void a_request_to_pay_is_retried_beyond_the_last_attempt() {
         var email = emailTo(database.customer("ko"));
+        database.write(List.of(email));
+        gateway.respondWith(_ -> new SendResult.Postponed("throttled"));
+
+        try (var sender = TestSender.start(database, gateway, settings(Map.of()))) {
+            await().until(() -> sender.count("postponed") > 4);
+
+            assertThat(sender.count("failed")).isZero();
+        }
+    }
+
+    @Test
+    void a_postponed_email_is_retried_and_fails_after_the_last_attempt() {
+        var addressee = new Addressee.Customer(database.customer("ko"));
+        var request = emailTo(addressee);
+        var email =
+                new Email(
+                        request.id(),
+                        request.cause(),
+                        request.source(),
+                        addressee,
+                        SomeEmails.canceled(CancelReason.OPERATOR));
         database.write(List.of(email));
         gateway.respondWith(_ -> new SendResult.Postponed("throttled"));
 

@@ -79,6 +79,6 @@ class UnpaidOrderLookupController implements PaymentDueLookupApi, AbandonedOrder
                 .filter(it ->
                         !it.status().isEnded() || it.progress().updatedAt().isAfter(endedBefore))
                 .forEach(it -> abandoned.remove(it.id()));
-        return abandoned;
+        return Set.copyOf(abandoned);
     }
 }

@@ -187,7 +187,7 @@ public record OrderView(
                 order.billing().keptForBox() == 0 ? null : order.billing().keptForBox(),
                 order.deadline().paymentDueAt(),
                 order.deadline().graceEndsAt(),
-                order.status().awaitsPayment() && order.deadline().hasLostTime()
+                (order.status().awaitsPayment() && order.deadline().hasLostTime())
                         ? Boolean.TRUE
                         : null,
                 OfflinePaymentView.of(order, showsLedger),

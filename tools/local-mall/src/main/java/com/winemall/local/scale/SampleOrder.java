@@ -28,10 +28,9 @@ record SampleOrder(UUID id, UUID customer, List<UUID> wines) {
     String reserveStock() {
         return """
         {"commandId":"%1$s/check-stock/forward","orderId":"%1$s","customerId":"%2$s",
-        "lines":%3$s,"whenOutOfStock":"CANCEL","holdFor":"%4$s","holdForAfterBackorder":"%4$s",
-        "waitUntil":"%5$s"}
+        "lines":%3$s,"whenOutOfStock":"CANCEL","waitUntil":"%4$s"}
         """
-                .formatted(id, customer, lines(""), WINDOW, deadline());
+                .formatted(id, customer, lines(""), deadline());
     }
 
     String stockReserved() {
@@ -39,7 +38,7 @@ record SampleOrder(UUID id, UUID customer, List<UUID> wines) {
         {"commandId":"%1$s/check-stock/forward","orderId":"%1$s","lines":%2$s,
         "fromBackorder":false}
         """
-                .formatted(id, pricedLines(), deadline());
+                .formatted(id, pricedLines());
     }
 
     String orderCompleted() {
