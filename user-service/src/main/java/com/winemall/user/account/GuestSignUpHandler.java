@@ -69,7 +69,7 @@ public class GuestSignUpHandler implements CommitOwner {
             if (signUp.proof() == null || proofs.trySpend(signUp.proof())) {
                 var user = registerUsers.guest(signUp.user());
                 users.add(Optional.of(user));
-                logins.add(new NewLogin(user.id(), null, signUp.userAgent()));
+                logins.add(new NewLogin(user.id(), null, signUp.userAgent(), null));
             } else {
                 users.add(Optional.empty());
             }

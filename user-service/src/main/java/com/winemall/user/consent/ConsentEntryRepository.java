@@ -5,6 +5,7 @@ import com.winemall.starter.database.jdbc.SqlTable;
 import com.winemall.user.domain.MarketingChoice;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -24,6 +25,27 @@ class ConsentEntryRepository {
 
     void add(List<Entry> entries) {
         TABLE.insert(jdbc, entries);
+    }
+
+    /// Moves a subscriber's history and unsubscribe token to the account that takes the address.
+    void move(CustomerId subscriber, CustomerId account) {
+        jdbc.sql(
+                        """
+                        with moved as (
+                            update marketing_decision set customer_id = :account where customer_id = :subscriber)
+                        insert into inherited_unsubscribe_token (token, customer_id)
+                        select unsubscribe_token, :account from user_account where id = :subscriber
+                        """)
+                .param("subscriber", subscriber.value())
+                .param("account", account.value())
+                .update();
+    }
+
+    Optional<UUID> heirOf(String unsubscribeToken) {
+        return jdbc.sql("select customer_id from inherited_unsubscribe_token where token = ?")
+                .param(unsubscribeToken)
+                .query(UUID.class)
+                .optional();
     }
 
     /// The database numbers the decisions, because the clocks of instances may differ.

@@ -8,14 +8,17 @@ import com.winemall.user.consent.ConsentEntryRepository.Entry;
 import com.winemall.user.domain.AccountDeletedException;
 import com.winemall.user.domain.MarketingChoice;
 import com.winemall.user.domain.MarketingChoice.Source;
+import com.winemall.user.domain.OptedOut;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserEventPublisher;
 import com.winemall.user.domain.UserRepository;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -33,21 +36,24 @@ public class MarketingConsentService {
     private final ConsentEntryRepository entries;
     private final IdGenerator ids;
     private final Clock clock;
+    private final ApplicationEventPublisher listeners;
 
     MarketingConsentService(
             UserRepository users,
             UserEventPublisher events,
             ConsentEntryRepository entries,
             IdGenerator ids,
-            Clock clock) {
+            Clock clock,
+            ApplicationEventPublisher listeners) {
         this.users = users;
         this.events = events;
         this.entries = entries;
         this.ids = ids;
         this.clock = clock;
+        this.listeners = listeners;
     }
 
-    /// Does nothing if the user already has what is requested. A first opt-out is stored all the
+    /// Stores nothing if the user already has what is requested. A first opt-out is stored all the
     /// same, so that no file can bring an older consent. A box that is left empty at the sign-up is
     /// no opt-out.
     ///
@@ -58,11 +64,12 @@ public class MarketingConsentService {
             throw new ProblemException(
                     UserProblem.UNDER_AGE, "Pass the age check before you agree to marketing");
         }
-        boolean isFirstOptOut = !agreed && source != Source.SIGN_UP && user.marketing() == null;
-        if (user.agreesToMarketing() == agreed && !isFirstOptOut) {
-            return;
+        boolean isOptOut = !agreed && source != Source.SIGN_UP;
+        if (user.agreesToMarketing() != agreed || (isOptOut && user.marketing() == null)) {
+            store(user, agreed, source);
+        } else if (isOptOut) {
+            listeners.publishEvent(OptedOut.of(List.of(user)));
         }
-        store(user, agreed, source);
     }
 
     /// Ends the consent of a user whom the age check has found to be a minor. The user can agree
@@ -88,6 +95,8 @@ public class MarketingConsentService {
 
     /// Adds the latest decisions of these stored users to the history.
     public void record(List<User> decided) {
+        listeners.publishEvent(
+                OptedOut.of(decided.stream().filter(it -> !it.agreesToMarketing()).toList()));
         entries.add(
                 decided.stream()
                         .map(it ->
@@ -96,6 +105,29 @@ public class MarketingConsentService {
                                         it.id(),
                                         Objects.requireNonNull(it.marketing())))
                         .toList());
+    }
+
+    /// Gives an account the decisions of the subscriber whose address it takes. The later decision
+    /// applies, and the unsubscribe links in the subscriber's emails then act on the account. The
+    /// caller stores and publishes both users.
+    public void merge(User subscriber, User account) {
+        var decision = subscriber.marketing();
+        if (decision == null) {
+            return;
+        }
+        entries.move(subscriber.id(), account.id());
+        var own = account.marketing();
+        if (!account.isKnownMinor()
+                && (own == null || own.decidedAt().isBefore(decision.decidedAt()))) {
+            account.decide(decision);
+        }
+        subscriber.forgetMarketing();
+    }
+
+    /// Locks the user on whom an unsubscribe link acts.
+    Optional<User> lockByUnsubscribeToken(String token) {
+        return users.findLockedByUnsubscribeToken(token)
+                .or(() -> entries.heirOf(token).flatMap(users::findLockedById));
     }
 
     /// Returns a user's decisions, the latest first.

@@ -99,7 +99,7 @@ class MarketingController {
     @Transactional
     void endMarketing(@RequestParam(required = false) @Nullable String token) {
         var user =
-                users.findLockedByUnsubscribeToken(wellFormed(token))
+                consents.lockByUnsubscribeToken(wellFormed(token))
                         .orElseThrow(MarketingController::invalidLink);
         consents.decide(user, false, Source.LINK);
     }

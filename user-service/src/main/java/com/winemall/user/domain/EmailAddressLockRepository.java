@@ -27,8 +27,8 @@ public class EmailAddressLockRepository {
 
     /// Reserves an address for a locked user who is about to confirm it.
     ///
-    /// @return false if another user has confirmed the same mailbox, or holds the address and is
-    ///   not [provisional][User#isProvisional]
+    /// @return false if another user has confirmed the same mailbox, or holds the address and does
+    ///   not [yield it][User#yieldsEmail]
     public boolean claimForConfirmation(User user, EmailAddress email) {
         return claim(List.of(user), List.of(email), true);
     }
@@ -50,8 +50,8 @@ public class EmailAddressLockRepository {
                                 select count(*) filter (where id <> all(:ids::uuid[])) > 0
                                 from user_account
                                 where email_key = any(:keys::text[])
-                                      and (not :confirmed or email_confirmed or unclaimed
-                                           or role <> 'CUSTOMER')
+                                      and (not :confirmed or email_confirmed or role <> 'CUSTOMER'
+                                           or unclaimed and (imported_at is not null or blocked_at is not null))
                                    or :confirmed and confirmed_mailbox = any(:mailboxes::text[])
                                 """)
                         .param("ids", texts(claimants, User::id))

@@ -85,6 +85,11 @@ public final class User extends EntityWithAssignedId<UUID> {
     private @Nullable Instant confirmedAt;
     private boolean adult;
 
+    /// Whether only the simulator has verified the age. Null until `SimulatedAgeCheckJob` has
+    /// classified a verification whose provider was not recorded.
+    @SuppressWarnings("UnusedVariable")
+    private @Nullable Boolean ageCheckSimulated = false;
+
     /// HMAC of what the identification agency calls the person.
     private byte @Nullable [] identityHash;
 
@@ -209,8 +214,8 @@ public final class User extends EntityWithAssignedId<UUID> {
 
     /// @param countsFrom the time from which the account is eligible; null for a person's first
     ///   account
-    public void identifyAsAdult(byte[] hash, @Nullable Instant countsFrom) {
-        adult = true;
+    public void identifyAsAdult(byte[] hash, @Nullable Instant countsFrom, boolean isSimulated) {
+        markAdult(isSimulated);
         identityHash = hash.clone();
         if (countsFrom != null) {
             countFrom(countsFrom);
@@ -219,8 +224,9 @@ public final class User extends EntityWithAssignedId<UUID> {
 
     /// Records a guest's age verification. It binds no person, because a guest lasts for one
     /// session.
-    public void markAdult() {
+    public void markAdult(boolean isSimulated) {
         adult = true;
+        ageCheckSimulated = isSimulated;
     }
 
     public AccountPeriod period() {
@@ -256,6 +262,12 @@ public final class User extends EntityWithAssignedId<UUID> {
     /// Whether the account only holds the address of a subscriber, who has given no name yet.
     public boolean isOnlySubscriber() {
         return unclaimed && importedAt == null;
+    }
+
+    /// Whether another account takes this one's address by confirming it. A blocked subscriber
+    /// keeps the address, so that the block cannot be shed.
+    public boolean yieldsEmail() {
+        return isProvisional() || (isOnlySubscriber() && role == Role.CUSTOMER && block == null);
     }
 
     /// Returns the latest decision about marketing, or null if there has been none.
@@ -350,10 +362,11 @@ public final class User extends EntityWithAssignedId<UUID> {
         unclaimed = true;
     }
 
-    /// Frees the address of a new user or an unconfirmed customer, and leaves the user no way to
-    /// log in.
+    /// Frees the address of a new user or of one who [yields it][#yieldsEmail], and leaves the user
+    /// no way to log in.
     public void becomeGuest(String noPassword) {
         guest = true;
+        unclaimed = false;
         sharedEmailKey = null;
         passwordHash = noPassword;
         identityHash = null;
@@ -447,6 +460,12 @@ public final class User extends EntityWithAssignedId<UUID> {
         if (unsubscribeToken == null) {
             unsubscribeToken = RandomToken.next().value();
         }
+    }
+
+    /// For a subscriber whose decisions have moved to another account.
+    public void forgetMarketing() {
+        marketing = null;
+        unsubscribeToken = null;
     }
 
     /// @return whether a value changed

@@ -74,7 +74,7 @@ public class UserEventPublisher {
                         .toArray(UserEvent[]::new));
     }
 
-    /// @param guest the guest, flushed with the new address
+    /// @param guest the guest or formerly unconfirmed account, flushed with the new address
     public void publishEmailCorrection(User guest) {
         publishChange(guest);
         outbox.add(

@@ -123,7 +123,8 @@ class ConfirmEmailController {
                     Takes the token from the `/confirm?token=` link emailed after sign-up or an
                     email change. Returns `LOGIN_REQUIRED` without the access token of the account
                     that requested the link. Other unconfirmed accounts with the address become
-                    guests. Returns `EMAIL_TAKEN` if another account has confirmed the same
+                    guests. If the address only subscribes to the mailing list, the account inherits
+                    its consent and groups. Returns `EMAIL_TAKEN` if another account has confirmed the same
                     mailbox (`a+x@` counts as `a@`). Until confirmation, sale entries, coupon claims
                     and backorders are rejected with `EMAIL_NOT_CONFIRMED`.
                     """)

@@ -86,7 +86,8 @@ public class ConfirmEmailHandler {
         }
     }
 
-    /// Gives an address to a user, and takes it from all provisional accounts.
+    /// Gives an address to a user, and takes it from all accounts that [yield
+    /// it][User#yieldsEmail].
     ///
     /// @param user the locked or new user, whose credentials the mailbox's owner has shown or set
     public void confirm(User user, EmailAddress email) {
@@ -107,7 +108,10 @@ public class ConfirmEmailHandler {
         if (changed) {
             tokens.deleteAll(user.id());
         }
-        if (changed || !wasConfirmed) {
+        if (changed && !wasConfirmed) {
+            // Like a guest, the user has ordered with an address that may be another person's.
+            events.publishEmailCorrection(user);
+        } else if (changed || !wasConfirmed) {
             events.publishChange(user);
         }
         log.atInfo()

@@ -99,6 +99,7 @@ public class ConfirmationLinkSender {
             links.sendClaimLink(owner, Requester.VISITOR, false);
             return;
         }
+        boolean isTaken = owner != null && !owner.yieldsEmail();
         events.publishRequest(
                 new EmailConfirmationRequested(
                         user.id(),
@@ -108,7 +109,7 @@ public class ConfirmationLinkSender {
                         user.locale().code(),
                         events.seal(token),
                         clock.instant(),
-                        owner == null ? null : Boolean.TRUE,
+                        isTaken ? Boolean.TRUE : null,
                         null));
     }
 }

@@ -8,11 +8,13 @@ import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.contracts.user.LinkRequest.LoginLinkRequested;
 import com.winemall.contracts.user.LinkRequest.PasswordResetRequested;
 import com.winemall.starter.database.jdbc.RecordMapper;
+import com.winemall.starter.database.jdbc.SqlArrays;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.Sha256;
 import com.winemall.user.domain.EmailAddress;
+import com.winemall.user.domain.OptedOut;
 import com.winemall.user.secret.RandomToken;
 import java.time.Clock;
 import java.time.Duration;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -190,6 +193,26 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
                 .param("now", utc(clock.instant()))
                 .query(RecordMapper.of(SubscriptionLink.class))
                 .optional();
+    }
+
+    /// A link that was requested before an opt-out must not undo it. One that is being used is
+    /// skipped, because that request may be waiting for the user's lock.
+    @EventListener
+    void deleteSubscriptionLinks(OptedOut optOut) {
+        if (optOut.addresses().isEmpty()) {
+            return;
+        }
+        jdbc.sql(
+                        """
+                        delete from email_token
+                        where token_hash = any(array(
+                            select token_hash from email_token
+                            where customer_id is null and purpose = 'SUBSCRIBE'
+                              and lower(email collate "C") = any(:keys::text[])
+                            for update skip locked))
+                        """)
+                .param("keys", SqlArrays.texts(optOut.addresses(), EmailAddress::key))
+                .update();
     }
 
     /// Invalidates all links of a user whose address or password has changed, or who has used a

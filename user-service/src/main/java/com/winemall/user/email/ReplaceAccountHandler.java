@@ -1,6 +1,7 @@
 package com.winemall.user.email;
 
 import com.winemall.tokens.Role;
+import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.domain.AccountReplaced;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.NewUser;
@@ -18,6 +19,8 @@ import org.springframework.transaction.annotation.Transactional;
 /// Turns [provisional][User#isProvisional] accounts into guests when the owner of their address has
 /// proved the mailbox. The owner can claim their orders, and inherits no credential, age
 /// verification, consent or block from a stranger (account pre-hijacking).
+///
+/// A subscriber becomes a guest too. Its consent came from the mailbox, so the owner inherits it.
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
 class ReplaceAccountHandler {
@@ -28,6 +31,7 @@ class ReplaceAccountHandler {
     private final PasswordHasher passwords;
     private final UserEventPublisher events;
     private final ApplicationEventPublisher listeners;
+    private final MarketingConsentService consents;
 
     ReplaceAccountHandler(
             UserRepository users,
@@ -35,20 +39,26 @@ class ReplaceAccountHandler {
             PasswordChangeService passwordChanges,
             PasswordHasher passwords,
             UserEventPublisher events,
-            ApplicationEventPublisher listeners) {
+            ApplicationEventPublisher listeners,
+            MarketingConsentService consents) {
         this.users = users;
         this.registerUsers = registerUsers;
         this.passwordChanges = passwordChanges;
         this.passwords = passwords;
         this.events = events;
         this.listeners = listeners;
+        this.consents = consents;
     }
 
-    /// Replaces all other provisional accounts with this address.
+    /// Replaces all other accounts that [yield][User#yieldsEmail] this address. The caller stores
+    /// and publishes the successor.
     void replaceOthers(EmailAddress email, User successor) {
         for (var other :
                 users.findLockedByEmailKeyOrSharedEmailKeyOrderById(email.key(), email.key())) {
-            if (other.isProvisional() && !other.id().equals(successor.id())) {
+            if (other.yieldsEmail() && !other.id().equals(successor.id())) {
+                if (other.isOnlySubscriber()) {
+                    inherit(other, successor);
+                }
                 makeGuest(other);
                 listeners.publishEvent(new AccountReplaced(other.id(), successor.id()));
             }
@@ -80,6 +90,16 @@ class ReplaceAccountHandler {
         var successor = addSuccessor.get();
         listeners.publishEvent(new AccountReplaced(provisional.id(), successor.id()));
         return successor;
+    }
+
+    private void inherit(User subscriber, User successor) {
+        consents.merge(subscriber, successor);
+        for (var group : subscriber.groups()) {
+            if (successor.canJoin(group)) {
+                successor.join(group);
+                subscriber.leaveGroup(group);
+            }
+        }
     }
 
     private void makeGuest(User provisional) {

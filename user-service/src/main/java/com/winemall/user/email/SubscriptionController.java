@@ -41,9 +41,9 @@ class SubscriptionController {
             description =
                     """
                     Returns 202 for any address, and emails a single-use `/confirm?token=` link that
-                    is valid for one day. Nothing changes until it is confirmed. A mailbox gets at
-                    most five links per day, and its tagged addresses (`a+x@`) five more. A
-                    network can request 20 links per day.
+                    is valid for one day. Nothing changes until it is confirmed, and an opt-out
+                    or account deletion revokes it. A mailbox gets at most five links per day, and
+                    its tagged addresses (`a+x@`) five more. A network can request 20 links per day.
                     """)
     @PermitAll
     @ProblemCodes("429 SUBSCRIPTION_LIMIT_REACHED")

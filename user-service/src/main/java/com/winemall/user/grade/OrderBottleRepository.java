@@ -72,21 +72,25 @@ public class OrderBottleRepository {
         return lower(List.of(order)).stream().findAny();
     }
 
-    /// Moves a large paid order to the account that has claimed it.
+    /// Moves a large paid order to its new owner.
     ///
-    /// @return false if there is no such order or account
-    boolean reassign(OrderId order, CustomerId account) {
+    /// @return the former and the new owner, ordered by id; empty if there is no such order or user
+    List<UUID> reassign(OrderId order, CustomerId account) {
         return jdbc.sql(
-                                """
-                                update order_bottles set customer_id = user_account.id, recorded_at = :now
-                                from user_account
-                                where order_id = :order and customer_id <> user_account.id and user_account.id = :account
-                                """)
-                        .param("now", utc(clock.instant()))
-                        .param("order", order.value())
-                        .param("account", account.value())
-                        .update()
-                > 0;
+                        """
+                        with former as (select customer_id from order_bottles where order_id = :order),
+                        moved as (
+                            update order_bottles set customer_id = user_account.id, recorded_at = :now
+                            from user_account
+                            where order_id = :order and customer_id <> user_account.id and user_account.id = :account
+                            returning customer_id)
+                        select unnest(array[former.customer_id, moved.customer_id]) from former, moved order by 1
+                        """)
+                .param("now", utc(clock.instant()))
+                .param("order", order.value())
+                .param("account", account.value())
+                .query(RecordMapper.column(UUID.class))
+                .list();
     }
 
     /// The user's oldest paid order that still has so many bottles.

@@ -85,9 +85,8 @@ public class PaidOrderListener extends BatchListener<OrderEvent> {
                     .forEach(id -> users.findLockedById(id).ifPresent(this::grade));
         }
         only(OrderClaimed.class, messages).stream()
-                .filter(claim -> orders.reassign(claim.orderId(), claim.customerId()))
-                .forEach(claim ->
-                        users.findLockedById(claim.customerId().value()).ifPresent(this::grade));
+                .flatMap(claim -> orders.reassign(claim.orderId(), claim.customerId()).stream())
+                .forEach(id -> users.findLockedById(id).ifPresent(this::grade));
     }
 
     /// Makes up for lost events about an order, and grades its customer again.

@@ -43,9 +43,11 @@ class GuestEmailController {
             description =
                     """
                     Available to the guest, three times, and to `SUPPORT`. The new address applies to
-                    all of the guest's unclaimed orders: their confirmations and invoices are sent
-                    again, and their pick-up codes are replaced. Any address is accepted. Sending the
-                    current address changes nothing, so a retry is safe.
+                    all of the guest's orders: their confirmations and invoices are sent again, and
+                    their pick-up codes are replaced. An order that the old address's owner has
+                    claimed returns to the guest with its delivery address, unless it has shipped.
+                    Any address is accepted. Sending the current address changes nothing, so a retry
+                    is safe.
                     """)
     @RolesAllowed({"CUSTOMER", "SUPPORT"})
     @ProblemCodes({"404 NOT_FOUND", "409 CORRECTION_LIMIT_REACHED", "409 NOT_A_GUEST"})

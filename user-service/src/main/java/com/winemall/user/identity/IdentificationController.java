@@ -90,7 +90,7 @@ class IdentificationController {
                             "You may buy wine from 1 January of the year in which you turn 19");
                 }
                 yield identifiedPersonRepository
-                        .identify(caller.id(), person)
+                        .identify(caller.id(), person, SimulatedAdultCheck.isUsed(agency))
                         .orElseThrow(AccountDeletedException::new)
                         .profile();
             }

@@ -58,18 +58,19 @@ class IdentifiedPersonRepository implements RetentionPolicyProvider {
     ///
     /// @return empty if the account has been deleted
     @Transactional
-    Optional<User> identify(CustomerId id, String person) {
-        return users.findLockedById(id.value()).map(user -> identifyLocked(user, person));
+    Optional<User> identify(CustomerId id, String person, boolean isSimulated) {
+        return users.findLockedById(id.value())
+                .map(user -> identifyLocked(user, person, isSimulated));
     }
 
-    private User identifyLocked(User user, String person) {
+    private User identifyLocked(User user, String person, boolean isSimulated) {
         if (user.isGuest()) {
-            user.markAdult();
+            user.markAdult(isSimulated);
             users.saveAndFlush(user);
         } else if (!user.isIdentified()) {
             var hash = secret.hmac(Purpose.IDENTITIES, person);
             boolean wasMinor = user.isKnownMinor();
-            user.identifyAsAdult(hash, changeAccount(hash));
+            user.identifyAsAdult(hash, changeAccount(hash), isSimulated);
             users.saveAndFlush(user);
             if (wasMinor) {
                 events.publishChange(user);

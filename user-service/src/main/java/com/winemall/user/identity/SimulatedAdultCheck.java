@@ -6,6 +6,7 @@ import com.winemall.settings.installation.Providers;
 import com.winemall.starter.IdGenerator;
 import java.time.Clock;
 import java.util.Map;
+import java.util.Optional;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
 
@@ -25,6 +26,10 @@ class SimulatedAdultCheck implements AdultCheck {
         this.ageLimit = ageLimit;
         this.ids = ids;
         this.clock = clock;
+    }
+
+    static boolean isUsed(Optional<AdultCheck> agency) {
+        return agency.filter(SimulatedAdultCheck.class::isInstance).isPresent();
     }
 
     @Override

@@ -1,5 +1,5 @@
 /// Identity verification by an agency, and the age check.
-@ApplicationModule(allowedDependencies = {"consent", "domain", "secret", "token"})
+@ApplicationModule(allowedDependencies = {"consent", "domain", "secret", "session", "token"})
 @NullMarked
 package com.winemall.user.identity;
 

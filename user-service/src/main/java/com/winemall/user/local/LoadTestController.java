@@ -96,7 +96,7 @@ class LoadTestController {
                         .collect(
                                 Collectors.toMap(
                                         User::id,
-                                        it -> sessions.open(it.id(), null).refreshToken())));
+                                        it -> sessions.open(it.id(), null, null).refreshToken())));
     }
 
     private static NewUser user(NewUsers request, int number, String suffix, String passwordHash) {

@@ -78,7 +78,10 @@ class LoginHandler {
     }
 
     private Session open(User user, @Nullable String provider, String method) {
-        return logged(user, sessions.open(user.id(), provider), method);
+        return logged(
+                user,
+                sessions.open(user.id(), provider, SessionCookieService.currentRefreshToken()),
+                method);
     }
 
     private static Session logged(User user, Session session, String method) {

@@ -17,10 +17,13 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseCookie;
 import org.springframework.http.ResponseCookie.ResponseCookieBuilder;
 import org.springframework.stereotype.Component;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
 import org.springframework.web.util.WebUtils;
 
 /// The cookies of a browser's login. Scripts can read when the access token expires, but not the
@@ -46,6 +49,13 @@ class SessionCookieService {
 
     static Optional<String> refreshToken(HttpServletRequest request) {
         return value(request, secureName(request.isSecure(), "refresh"));
+    }
+
+    static @Nullable Secret currentRefreshToken() {
+        return RequestContextHolder.getRequestAttributes()
+                        instanceof ServletRequestAttributes current
+                ? refreshToken(current.getRequest()).map(Secret::new).orElse(null)
+                : null;
     }
 
     /// Returns the key under which wrong passwords are counted, which is normally the client's

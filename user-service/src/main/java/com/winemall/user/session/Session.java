@@ -1,5 +1,6 @@
 package com.winemall.user.session;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.starter.secret.Secret;
 import com.winemall.tokens.Role;
 import java.time.Duration;
@@ -12,12 +13,14 @@ import org.jspecify.annotations.Nullable;
 /// @param refreshedAt when the login was last seen to be open, which dates its access token
 /// @param provider the provider ID; null for a login with a password or a passkey
 /// @param refreshToken the newest one
+/// @param formerGuestId the guest that the browser was before this login
 public record Session(
         UUID id,
         Instant beganAt,
         Instant refreshedAt,
         @Nullable String provider,
-        Secret refreshToken) {
+        Secret refreshToken,
+        @Nullable CustomerId formerGuestId) {
 
     private static final Duration LIFETIME_OF_CUSTOMERS = Duration.ofDays(90);
     private static final Duration LIFETIME_OF_STAFF = Duration.ofHours(12);

@@ -78,9 +78,33 @@ public class SessionRepository implements RetentionPolicyProvider {
     /// Starts a login for the current request.
     ///
     /// @param provider the provider ID; null for a login with a password or a passkey
+    /// @param replaced the refresh token that the browser has had so far
     @Transactional(propagation = Propagation.MANDATORY)
-    public Session open(CustomerId customerId, @Nullable String provider) {
-        return open(List.of(new NewLogin(customerId, provider, userAgent()))).getFirst();
+    public Session open(
+            CustomerId customerId, @Nullable String provider, @Nullable Secret replaced) {
+        var guest = replaced == null ? null : guestOf(replaced);
+        return open(List.of(new NewLogin(customerId, provider, userAgent(), guest))).getFirst();
+    }
+
+    /// Returns the unconfirmed customer of a login, or else the one that its browser was before.
+    /// The login may have ended, because proving a mailbox ends those of its unconfirmed accounts.
+    private @Nullable CustomerId guestOf(Secret refreshToken) {
+        return jdbc.sql(
+                        """
+                        select guest_id
+                        from refresh_token token
+                        join refresh_family family on family.id = token.family_id
+                        join user_account account on account.id = family.customer_id
+                        cross join lateral (
+                            select case when email_confirmed then former_guest_id else account.id end as guest_id) browser
+                        where token_hash = :hash and expires_at > :now and guest_id is not null
+                          and end_reason is distinct from 'REUSED'
+                        """)
+                .param("hash", hashOf(refreshToken))
+                .param("now", utc(clock.instant()))
+                .query(RecordMapper.column(CustomerId.class))
+                .optional()
+                .orElse(null);
     }
 
     /// Starts logins with one statement.
@@ -93,15 +117,20 @@ public class SessionRepository implements RetentionPolicyProvider {
                 logins.stream()
                         .map(it ->
                                 new Session(
-                                        ids.next(), now, now, it.provider(), RandomToken.next()))
+                                        ids.next(),
+                                        now,
+                                        now,
+                                        it.provider(),
+                                        RandomToken.next(),
+                                        it.formerGuestId()))
                         .toList();
         jdbc.sql(
                         """
                         with family as (
-                            insert into refresh_family (id, customer_id, provider, created_at, user_agent)
-                            select id, customer_id, provider, :now, left(user_agent, :userAgentMax)
-                            from unnest(:ids::uuid[], :customers::uuid[], :providers::text[], :userAgents::text[])
-                                 login (id, customer_id, provider, user_agent))
+                            insert into refresh_family (id, customer_id, provider, created_at, user_agent, former_guest_id)
+                            select id, customer_id, provider, :now, left(user_agent, :userAgentMax), former_guest_id
+                            from unnest(:ids::uuid[], :customers::uuid[], :providers::text[], :userAgents::text[], :guests::uuid[])
+                                 login (id, customer_id, provider, user_agent, former_guest_id))
                         insert into refresh_token (token_hash, family_id, issued_at, expires_at)
                         select token_hash, family_id, :now, :expiresAt
                         from unnest(:hashes::bytea[], :ids::uuid[]) token (token_hash, family_id)
@@ -111,6 +140,7 @@ public class SessionRepository implements RetentionPolicyProvider {
                 .param("providers", SqlArrays.texts(logins, NewLogin::provider))
                 .param("userAgents", SqlArrays.texts(logins, NewLogin::userAgent))
                 .param("userAgentMax", USER_AGENT_MAX)
+                .param("guests", SqlArrays.texts(logins, NewLogin::formerGuestId))
                 .param("hashes", SqlArrays.bytes(sessions, it -> hashOf(it.refreshToken())))
                 .param("now", utc(now))
                 .param("expiresAt", utc(now.plus(TOKEN_LIFETIME)))
@@ -351,7 +381,7 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
                         """
                         select requested.place, family.id as login_id, family.customer_id, family.end_reason,
                                family.provider, family.created_at, token.spent_at, token.expires_at,
-                               token.spent_with_key
+                               token.spent_with_key, family.former_guest_id
                         from unnest(:hashes::bytea[]) with ordinality requested (token_hash, place)
                         join refresh_token token on token.token_hash = requested.token_hash
                         join refresh_family family on family.id = token.family_id
@@ -444,7 +474,8 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
             Instant createdAt,
             @Nullable Instant spentAt,
             @Nullable String spentWithKey,
-            Instant expiresAt) {
+            Instant expiresAt,
+            @Nullable CustomerId formerGuestId) {
 
         /// Whether this use only retries the request that has spent the token.
         boolean isRetriedBy(Use use, @Nullable StoredToken successor, Instant now) {
@@ -467,7 +498,8 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
 
         RefreshResult refreshedBy(Secret successor, Instant now) {
             return new RefreshResult.Refreshed(
-                    customerId, new Session(loginId, createdAt, now, provider, successor));
+                    customerId,
+                    new Session(loginId, createdAt, now, provider, successor, formerGuestId));
         }
     }
 }

@@ -62,7 +62,9 @@ public class AccessTokenIssuer {
     }
 
     private JWTClaimsSet.Builder claimsOf(User user, Role role, Session session) {
+        var guest = session.formerGuestId();
         return claimsOf(user, role)
+                .claim(Caller.FORMER_GUEST_CLAIM, guest == null ? null : guest.toString())
                 .claim(StepUpRequiredException.AUTH_TIME_CLAIM, session.beganAt().getEpochSecond())
                 .claim(Revocation.LOGIN_CLAIM, session.id().toString())
                 .claim(Revocation.ISSUED_CLAIM, session.refreshedAt().toEpochMilli());

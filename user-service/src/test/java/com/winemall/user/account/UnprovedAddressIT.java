@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.user.LinkRequest.AccountClaimRequested;
 import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.contracts.user.LinkRequest.PasswordChanged;
+import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.test.TestClock;
 import com.winemall.user.Api;
@@ -120,6 +121,95 @@ class UnprovedAddressIT {
         assertThat(subscriber.required("id").asString()).isNotEqualTo(stranger.id());
         assertThat(subscriber.has("unclaimed") && subscriber.has("marketingConsentAt")).isTrue();
         assertThat(api.login(email, OTHER_PASSWORD).outcome()).isEqualTo(BAD_CREDENTIALS);
+    }
+
+    @Test
+    void a_member_moves_to_a_subscribers_address_and_inherits_its_consent_and_unsubscribe_link() {
+        confirmSubscription(subscribe(email, 1));
+        var subscriber = api.profileOf(email).required("id").asString();
+        var unsubscribe = unsubscribePath(subscriber);
+        var member = api.confirmed(api.aUser());
+
+        changeEmail(member, email, PASSWORD);
+        var request = (EmailConfirmationRequested) events.requests(member.id()).getLast();
+        var confirmation = api.confirm(lastLink(member), member.bearer());
+
+        assertThat(request.taken()).isNull();
+        assertThat(confirmation.outcome()).isEqualTo("204");
+        assertThat(idAfterLogin(PASSWORD)).isEqualTo(member.id());
+        assertThat(events.accountState(member.id()).marketing().agreed()).isTrue();
+        assertThat(events.accountState(subscriber).marketing()).isNull();
+        assertThat(events.accountState(subscriber).guest()).isTrue();
+
+        assertThat(api.post(unsubscribe, Map.of()).outcome()).isEqualTo("204");
+
+        assertThat(events.accountState(member.id()).marketing().agreed()).isFalse();
+        assertThat(
+                        api.get("/api/users/me/record", member.bearer())
+                                .json()
+                                .findValuesAsString("agreed"))
+                .containsExactly("false", "true");
+    }
+
+    @Test
+    void a_members_later_opt_out_outlasts_the_move_to_a_subscribers_address() {
+        confirmSubscription(subscribe(email, 1));
+        var member = api.confirmed(api.aUser());
+        api.put("/api/users/me/marketing", Map.of("agreed", false), member.bearer());
+
+        changeEmail(member, email, PASSWORD);
+        api.confirm(lastLink(member), member.bearer());
+
+        assertThat(me(member).text("email")).isEqualTo(email);
+        assertThat(me(member).json().has("marketingConsentAt")).isFalse();
+    }
+
+    @Test
+    void each_opt_out_revokes_the_subscription_links_that_were_requested_before_it() {
+        var older = subscribe(email, 1);
+        confirmSubscription(subscribe(email, 2));
+        var unsubscribe = unsubscribePath(api.profileOf(email).required("id").asString());
+
+        api.post(unsubscribe, Map.of());
+        var afterFirst = confirmSubscription(older).outcome();
+        var between = subscribe(email, 3);
+        api.post(unsubscribe, Map.of());
+
+        assertThat(afterFirst).isEqualTo("400 INVALID_LINK");
+        assertThat(confirmSubscription(between).outcome()).isEqualTo("400 INVALID_LINK");
+        assertThat(api.profileOf(email).has("marketingConsentAt")).isFalse();
+        assertThat(confirmSubscription(subscribe(email, 4)).status()).isEqualTo(200);
+    }
+
+    @Test
+    void an_imported_opt_out_and_an_account_deletion_revoke_the_subscription_links() {
+        var owner = api.confirmed(api.aUser(email));
+        var beforeImport = subscribe(email, 1);
+        api.importCustomers("", "Email,Status\n" + email + ",unsubscribed");
+        var afterImport = confirmSubscription(beforeImport).outcome();
+        var beforeDeletion = subscribe(email, 2);
+
+        var deletion = api.deleteAccount(owner);
+
+        assertThat(deletion.status()).isEqualTo(204);
+        assertThat(afterImport).isEqualTo("400 INVALID_LINK");
+        assertThat(confirmSubscription(beforeDeletion).outcome()).isEqualTo("400 INVALID_LINK");
+    }
+
+    @Test
+    void only_the_replacement_of_an_unconfirmed_address_counts_as_a_correction() {
+        var mistyped = api.aUser();
+        var mover = api.confirmed(api.aUser());
+
+        for (var user : List.of(mistyped, mover)) {
+            changeEmail(user, Api.anAddress(), PASSWORD);
+            api.confirm(lastLink(user), user.bearer());
+        }
+
+        assertThat(events.about(mistyped.id()))
+                .hasAtLeastOneElementOfType(UserEvent.GuestEmailCorrected.class);
+        assertThat(events.about(mover.id()))
+                .doesNotHaveAnyElementsOfTypes(UserEvent.GuestEmailCorrected.class);
     }
 
     @Test
@@ -379,5 +469,10 @@ class UnprovedAddressIT {
 
     private String lastLink(Account user) {
         return events.tokens(user.id()).getLast();
+    }
+
+    private String unsubscribePath(String id) {
+        return "/api/marketing/unsubscribe?token="
+                + events.accountState(id).marketing().unsubscribeToken();
     }
 }

@@ -42,7 +42,7 @@ class UserTest {
     void a_first_identification_keeps_the_limit_of_a_mailbox_that_had_an_account() {
         user.countFrom(CONFIRMED);
 
-        user.identifyAsAdult(new byte[] {1}, null);
+        user.identifyAsAdult(new byte[] {1}, null, false);
 
         assertThat(user.period().from()).isEqualTo(CONFIRMED);
     }
@@ -50,7 +50,7 @@ class UserTest {
     @Test
     void confirming_a_former_mailbox_does_not_shorten_the_wait_of_a_known_person() {
         var afterTokensOfEarlierAccount = CONFIRMED.plusSeconds(900);
-        user.identifyAsAdult(new byte[] {1}, afterTokensOfEarlierAccount);
+        user.identifyAsAdult(new byte[] {1}, afterTokensOfEarlierAccount, false);
 
         user.countFrom(CONFIRMED);
 

@@ -196,8 +196,8 @@ class ConfirmEmailIT {
         assertThat(api.get("/api/users/me", user.bearer()).text("email")).isEqualTo(email);
         assertThat(api.login(email, PASSWORD).status()).isEqualTo(200);
         assertThat(api.login(user.email(), PASSWORD).outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(events.about(user.id()).getLast())
-                .isEqualTo(
+        assertThat(events.about(user.id()))
+                .contains(
                         new CustomerChanged(
                                 new CustomerId(UUID.fromString(user.id())),
                                 2,

@@ -3,22 +3,28 @@ package com.winemall.user.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.nimbusds.jwt.SignedJWT;
+import com.winemall.contracts.CustomerId;
 import com.winemall.test.TestClock;
 import com.winemall.tokens.AccountPeriod;
 import com.winemall.user.Api;
 import com.winemall.user.UserServiceTest;
+import com.winemall.user.session.RevocationRepository;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Date;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionOperations;
 
 @UserServiceTest
 class IdentificationIT {
@@ -62,6 +68,41 @@ class IdentificationIT {
 
         assertThat(isAdult(user)).isFalse();
         assertThat(identities(user)).isZero();
+    }
+
+    @Test
+    void a_start_without_the_simulator_revokes_only_its_verifications(
+            @Autowired SimulatedAgeCheckJob withSimulator,
+            @Autowired IdentifiedPersonRepository people,
+            @Autowired RevocationRepository revocations,
+            @Autowired TransactionOperations transaction)
+            throws ParseException {
+        var simulated = api.aUser();
+        var unrecorded = api.aUser();
+        var real = api.aUser();
+        identify(simulated, "tok_adult");
+        identify(unrecorded, "tok_adult");
+        jdbc.sql("update user_account set age_check_simulated = null where id = ?::uuid")
+                .param(unrecorded.id())
+                .update();
+        people.identify(new CustomerId(UUID.fromString(real.id())), real.id(), false);
+        withSimulator.load();
+        var duringTrial = api.refresh(simulated.refreshToken());
+
+        new SimulatedAgeCheckJob(Optional.empty(), revocations, jdbc, transaction).load();
+
+        assertThat(
+                        SignedJWT.parse(duringTrial.text("accessToken"))
+                                .getJWTClaimsSet()
+                                .getClaim("adult"))
+                .isEqualTo(true);
+        assertThat(api.isRevoked(duringTrial.text("accessToken"))).isTrue();
+        var live = api.refresh(duringTrial.text("refreshToken")).text("accessToken");
+        assertThat(api.isRevoked(live)).isFalse();
+        assertThat(SignedJWT.parse(live).getJWTClaimsSet().getClaim("adult")).isNull();
+        assertThat(List.of(identities(simulated), identities(unrecorded), identities(real)))
+                .containsExactly(0, 0, 1);
+        assertThat(isAdult(real)).isTrue();
     }
 
     @Test

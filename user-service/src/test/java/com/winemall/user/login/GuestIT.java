@@ -3,14 +3,17 @@ package com.winemall.user.login;
 import static com.winemall.user.Api.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.nimbusds.jwt.SignedJWT;
 import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.UserEvent;
+import com.winemall.starter.web.Caller;
 import com.winemall.test.TestClock;
 import com.winemall.user.Api;
 import com.winemall.user.AtOnce;
 import com.winemall.user.Device;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
+import java.text.ParseException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -323,6 +326,29 @@ class GuestIT {
         var signUp = stranger.signUpWithLink(events.loginTokens(tagged, 1).getFirst());
 
         assertThat(signUp.outcome()).isEqualTo("409 EMAIL_TAKEN");
+    }
+
+    @Test
+    void only_the_guests_own_browser_gets_tokens_that_name_the_guest_after_a_login()
+            throws ParseException {
+        owner.signUpAsGuest(email);
+        var guest = owner.me().text("id");
+
+        owner.signUpWithLink(requestSignUpLink());
+        var afterLogin = formerGuestOf(owner);
+        owner.logInWithLink(requestLink());
+        owner.refresh();
+        stranger.logInWithLink(requestLink());
+
+        assertThat(afterLogin).isEqualTo(guest);
+        assertThat(formerGuestOf(owner)).isEqualTo(guest);
+        assertThat(formerGuestOf(stranger)).isNull();
+    }
+
+    private static String formerGuestOf(Browser browser) throws ParseException {
+        return SignedJWT.parse(browser.cookies.get("access"))
+                .getJWTClaimsSet()
+                .getStringClaim(Caller.FORMER_GUEST_CLAIM);
     }
 
     private void createAccount(String kind) {

@@ -50,6 +50,10 @@ public record Caller(
     /// The claim with the IDs of the user's groups. It is absent if there are none.
     public static final String GROUPS_CLAIM = "groups";
 
+    /// The claim with the ID of the guest that the browser was before its login. It is absent
+    /// otherwise.
+    public static final String FORMER_GUEST_CLAIM = "former_guest";
+
     public Caller {
         roles = Set.copyOf(roles);
         groups = Set.copyOf(groups);
@@ -112,6 +116,12 @@ public record Caller(
                         && isStaff(rolesOf(it.getToken()))
                 ? Optional.of(of(it.getToken()))
                 : Optional.empty();
+    }
+
+    /// Returns the guest that the browser of the current request was before its login, if any.
+    public static @Nullable CustomerId currentFormerGuest() {
+        var id = currentToken().getClaimAsString(FORMER_GUEST_CLAIM);
+        return id == null ? null : new CustomerId(UUID.fromString(id));
     }
 
     /// Returns the `Authorization` header with which to call another service for [#current].
