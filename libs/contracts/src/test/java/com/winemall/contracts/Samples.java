@@ -1551,6 +1551,10 @@ final class Samples {
                         .with(
                                 new SettingsChanged.NewBankAccount(
                                         "Bank", "123", "Cave", "Kim", AT)));
+        add(
+                Topics.ORDER_SETTINGS,
+                "suspendedAccount",
+                SettingsChanged.of(9, "{\"version\":9}").withBankAccountSuspendedAt(AT));
     }
 
     private void users() {

@@ -113,6 +113,9 @@ public record ShopSettings(
         if (!pickup.offered()) {
             ofShop.remove(PaymentMethod.AT_PICKUP);
         }
+        if (paymentMethods.hasSuspendedAccount()) {
+            ofShop.remove(PaymentMethod.TRANSFER);
+        }
         var narrowed = admitting(groups, ofSale);
         narrowed.retainAll(ofShop);
         return narrowed.isEmpty() ? ofShop : narrowed;

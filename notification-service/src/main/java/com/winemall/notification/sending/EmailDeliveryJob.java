@@ -170,9 +170,8 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
     }
 
     private void renderAndSend(ClaimedEmail email) {
-        var rendered = render(email);
+        var rendered = renderOrFinish(email);
         if (rendered == null) {
-            finish(email, null, new SendResult.Failed("could not be rendered"));
             return;
         }
         try {
@@ -196,13 +195,16 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
         }
     }
 
-    private @Nullable RenderedEmail render(ClaimedEmail email) {
+    private @Nullable RenderedEmail renderOrFinish(ClaimedEmail email) {
         try {
             return renderer.render(email);
+        } catch (EmailRenderer.HeldException e) {
+            finish(email, null, new SendResult.Held(String.valueOf(e.getMessage())));
         } catch (RuntimeException e) {
             logged(email, Level.ERROR).setCause(e).log("email could not be rendered");
-            return null;
+            finish(email, null, new SendResult.Failed("could not be rendered"));
         }
+        return null;
     }
 
     /// Stores the result, and retries while the database is down. That is safe until the lease

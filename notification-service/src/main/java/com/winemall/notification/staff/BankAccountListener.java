@@ -9,7 +9,8 @@ import com.winemall.notification.email.EmailRetention;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// Notifies the administrators that customers transfer to another bank account.
+/// Notifies the administrators that customers transfer to another bank account, or that the account
+/// is suspended.
 @Component
 class BankAccountListener extends EmailListener<SettingsChanged> {
 
@@ -23,6 +24,18 @@ class BankAccountListener extends EmailListener<SettingsChanged> {
     @Override
     protected void handle(List<SettingsChanged> changes) {
         for (var change : changes) {
+            var suspendedAt = change.bankAccountSuspendedAt();
+            if (suspendedAt != null) {
+                notices.add(
+                        change.shop(),
+                        new SecurityNotice(
+                                SecurityChange.BANK_ACCOUNT_SUSPENDED,
+                                List.of(),
+                                List.of(),
+                                "",
+                                suspendedAt),
+                        null);
+            }
             var account = change.newBankAccount();
             if (account != null) {
                 var lines = List.of(account.bank(), account.number(), account.holder());

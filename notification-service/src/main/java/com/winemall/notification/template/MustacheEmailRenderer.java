@@ -91,6 +91,9 @@ class MustacheEmailRenderer implements EmailRenderer, EmailPreviewRenderer {
     public RenderedEmail render(ClaimedEmail email) {
         var recipient = email.recipient();
         EmailContent content = json.readValue(email.content(), email.kind().contentType());
+        if (Transfer.isSuspendedFor(content, settings.get())) {
+            throw new HeldException("an administrator has to confirm the bank account");
+        }
         var unsubscribe = unsubscribeLink(email, content);
         var name = email.kind() == EmailKind.ANNOUNCEMENT_TEST ? ANY_NAME : recipient.name();
         var context =

@@ -18,6 +18,13 @@ record Transfer(BankAccount account, String reference, @Nullable String epcText)
 
     private static final String QR_CODE_ID = "payment-qr-code@winemall";
 
+    /// Whether the email would ask for a transfer while the account may be a former one.
+    static boolean isSuspendedFor(EmailContent content, ShopSettings shop) {
+        return shop.paymentMethods().hasSuspendedAccount()
+                && content instanceof EmailContent.RequestToPay request
+                && request.requestsTransfer();
+    }
+
     /// Returns null if the email requests no transfer, or the shop has no account.
     static @Nullable Transfer requestedBy(EmailContent content, ShopSettings shop) {
         if (!(content instanceof EmailContent.RequestToPay request)

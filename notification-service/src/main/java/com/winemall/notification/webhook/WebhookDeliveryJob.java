@@ -74,8 +74,9 @@ class WebhookDeliveryJob extends LeasedJob<WebhookEndpointRepository.LeasedEndpo
                     where d.endpoint_id = e.id and d.status = 'PENDING'
                     order by d.attempts, d.due_at
                     limit 1) pending
-                where e.active and e.paused_until <= :now)
-        """;
+                where e.active and e.paused_until <= :now and not %s)
+        """
+                .formatted(WebhookEndpointRepository.IS_SUSPENDED);
     }
 
     @Override

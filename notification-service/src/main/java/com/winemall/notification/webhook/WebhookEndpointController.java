@@ -70,8 +70,8 @@ class WebhookEndpointController {
             summary = "List webhook endpoints",
             description =
                     """
-                    `needsAttention` is true if an endpoint has been failing for two hours or was
-                    disabled by a 410 response.
+                    `needsAttention` is true if an endpoint is suspended, has been failing for two
+                    hours or was disabled by a 410 response.
                     """)
     @RolesAllowed("ADMIN")
     @GetMapping
@@ -84,8 +84,8 @@ class WebhookEndpointController {
             summary = "Retrieve a webhook endpoint",
             description =
                     """
-                    `needsAttention` is true if the endpoint has been failing for two hours or was
-                    disabled by a 410 response.
+                    `needsAttention` is true if the endpoint is suspended, has been failing for two
+                    hours or was disabled by a 410 response.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
@@ -157,6 +157,32 @@ class WebhookEndpointController {
         });
         endpoints.resume(id);
         SecurityLog.about(caller.id()).addKeyValue("webhookId", id).log("webhook changed");
+        return find(id);
+    }
+
+    /// @param id the webhook endpoint ID
+    @Operation(
+            summary = "Confirm a suspended webhook endpoint",
+            description =
+                    """
+                    A data loss suspends all endpoints, because it may have undone a deletion, a new
+                    URL or a rotation. Check the endpoint, and rotate its secret if in doubt. Its
+                    pending deliveries are then sent. Requires a login within the last five minutes
+                    (step-up authentication).
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"401 INSUFFICIENT_USER_AUTHENTICATION", "404 NOT_FOUND"})
+    @PostMapping("/{id}/confirmation")
+    WebhookEndpoint confirm(@PathVariable UUID id, Caller caller) {
+        StepUpRequiredException.check(clock.instant());
+        if (find(id).suspended()) {
+            transaction.executeWithoutResult(_ -> {
+                endpoints.confirm(id);
+                notifyAdministrators(SecurityChange.WEBHOOK_CHANGED, id, caller);
+            });
+            endpoints.resume(id);
+            SecurityLog.about(caller.id()).addKeyValue("webhookId", id).log("webhook confirmed");
+        }
         return find(id);
     }
 

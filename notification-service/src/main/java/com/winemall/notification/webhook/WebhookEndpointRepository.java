@@ -40,6 +40,11 @@ class WebhookEndpointRepository {
     /// An endpoint that rejects one event and accepts the others begins to fail again and again.
     private static final Duration BETWEEN_REPORTS = Duration.ofDays(1);
 
+    /// The SQL condition that the endpoint `e` is suspended. A data loss may have undone its
+    /// deletion, or restored a former URL or secret.
+    static final String IS_SUSPENDED =
+            "exists (select from database_data_loss where noticed_at > e.confirmed_at)";
+
     private static final Duration CACHE_TTL = Duration.ofSeconds(1);
 
     private final JdbcClient jdbc;
@@ -123,13 +128,34 @@ class WebhookEndpointRepository {
                 .update();
     }
 
+    /// Ends a suspension.
+    void confirm(UUID id) {
+        jdbc.sql(
+                        "update webhook_endpoint set confirmed_at = now(), suspension_reported = false where id = ?")
+                .param(id)
+                .update();
+    }
+
+    /// Returns the names of the suspended endpoints, each once for a suspension.
+    List<String> reportSuspended() {
+        return jdbc.sql(
+                        "update webhook_endpoint e set suspension_reported = true where not suspension_reported and "
+                                + IS_SUSPENDED
+                                + " returning name")
+                .query(RecordMapper.column(String.class))
+                .list();
+    }
+
+    /// The secret of a suspended endpoint may have leaked, so it gets no overlap.
     void replaceSecret(UUID id, Secret secret) {
         jdbc.sql(
                         """
-                        update webhook_endpoint
-                        set previous_secret = secret, previous_until = :until, secret = :secret
+                        update webhook_endpoint e
+                        set previous_secret = secret, secret = :secret,
+                            previous_until = case when %s then 'epoch' else :until end
                         where id = :id
-                        """)
+                        """
+                                .formatted(IS_SUSPENDED))
                 .param("id", id)
                 .param("until", utc(clock.instant().plus(OVERLAP)))
                 .param("secret", secrets.seal(secret))
@@ -162,7 +188,8 @@ class WebhookEndpointRepository {
     List<WebhookEndpoint> all() {
         return jdbc.sql(
                         """
-                        select id, name, url, topics, active, last_result, failing_since,
+                        select id, name, url, topics, active, last_result, failing_since, %1$s as suspended,
+                               %1$s or
                                coalesce(case when active then failing_since <= :failedLongAgo
                                              else last_result = 'GONE' end,
                                         false) as needs_attention,
@@ -172,7 +199,8 @@ class WebhookEndpointRepository {
                                 where d.endpoint_id = e.id and d.status = 'PENDING') as pending
                         from webhook_endpoint e
                         order by id
-                        """)
+                        """
+                                .formatted(IS_SUSPENDED))
                 .param("now", utc(clock.instant()))
                 .param("failedLongAgo", utc(clock.instant().minus(REPORTED_AFTER)))
                 .query(RecordMapper.of(WebhookEndpoint.class))
@@ -195,11 +223,13 @@ class WebhookEndpointRepository {
                                 order by d.attempts, d.due_at
                                 limit 1) due
                             where e.active and e.paused_until <= :now and e.leased_until <= :now
+                              and not %s
                             limit :max
                             for update of e skip locked))
                         returning id, url, failures, secret,
                                   case when previous_until > :now then previous_secret end as previous
-                        """)
+                        """
+                                .formatted(IS_SUSPENDED))
                 .param("now", utc(now))
                 .param("until", utc(until))
                 .param("max", max)

@@ -592,6 +592,26 @@ class EmailDeliveryJobIT {
     }
 
     @Test
+    void an_email_that_the_renderer_holds_outlasts_its_retries_and_is_sent_afterwards() {
+        var email = emailTo(database.customer("en"));
+        database.write(List.of(email));
+        var attempts = new AtomicInteger();
+        EmailRenderer renderer =
+                claimed -> {
+                    if (attempts.incrementAndGet() <= 5) {
+                        throw new EmailRenderer.HeldException("not yet");
+                    }
+                    return TestEmails.RENDERER.render(claimed);
+                };
+
+        try (var _ = TestSender.start(database, renderer, gateway, settings(Map.of()))) {
+            await().until(() -> database.summary(email).status() == EmailStatus.SENT);
+        }
+
+        assertThat(gateway.received()).hasSize(1);
+    }
+
+    @Test
     void an_email_with_unreadable_content_fails_alone() {
         var unreadable = emailTo(database.customer("ko"));
         var email = emailTo(database.customer("en"));

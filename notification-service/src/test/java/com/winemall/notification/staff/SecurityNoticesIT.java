@@ -129,8 +129,10 @@ class SecurityNoticesIT {
 
         call(HttpMethod.PUT, path, old, 401);
         call(HttpMethod.POST, path + "/secret", old, 401);
+        call(HttpMethod.POST, path + "/confirmation", old, 401);
         call(HttpMethod.PUT, path, recent, 200);
         call(HttpMethod.POST, path + "/secret", recent, 200);
+        call(HttpMethod.POST, path + "/confirmation", recent, 200);
         call(HttpMethod.DELETE, path, old, 204);
 
         assertThat(awaitEmails(administrator, 3))

@@ -22,6 +22,7 @@ import com.winemall.settings.payment.BankAccount;
 import com.winemall.settings.payment.OfferedMethod;
 import com.winemall.settings.payment.OnlineMethod;
 import com.winemall.settings.sections.PaymentMethods;
+import com.winemall.settings.sections.SectionBuilder;
 import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +41,8 @@ class OfflinePaymentEmailsTest {
                             List.of(OnlineMethod.CARD),
                             Duration.ofDays(3),
                             Duration.ofDays(2),
-                            new BankAccount("Hana", "987-654", "Cellar Ltd")));
+                            new BankAccount("Hana", "987-654", "Cellar Ltd"),
+                            null));
     private static final MustacheEmailRenderer RENDERER =
             new MustacheEmailRenderer(
                     TestSettings.SHOP,
@@ -84,6 +86,21 @@ class OfflinePaymentEmailsTest {
                     .contains("012345", "Haeundae", "Busan", "12-20", "2 × Chablis")
                     .doesNotContain("987-654");
         }
+    }
+
+    @Test
+    void only_a_request_for_a_transfer_waits_while_the_account_is_suspended() {
+        var suspended =
+                SHOP.with(
+                        SectionBuilder.from(SHOP.paymentMethods())
+                                .set("accountSuspended", true)
+                                .build());
+        var transfer = new OrderEmail.OfflinePaymentReminder(ORDER, true, DUE, null, TOTAL);
+        var atPickup = new OrderEmail.OfflinePaymentReminder(ORDER, false, DUE, "012345", TOTAL);
+
+        assertThat(Transfer.isSuspendedFor(transfer, suspended)).isTrue();
+        assertThat(Transfer.isSuspendedFor(atPickup, suspended)).isFalse();
+        assertThat(Transfer.isSuspendedFor(transfer, SHOP)).isFalse();
     }
 
     @Test

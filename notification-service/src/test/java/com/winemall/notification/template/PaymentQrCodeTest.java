@@ -61,7 +61,8 @@ class PaymentQrCodeTest {
                                     List.of(OnlineMethod.CARD),
                                     Duration.ofDays(3),
                                     Duration.ofDays(2),
-                                    new BankAccount("La Banque", IBAN, "Cœur de Léon")));
+                                    new BankAccount("La Banque", IBAN, "Cœur de Léon"),
+                                    null));
     private static final MustacheEmailRenderer RENDERER =
             new MustacheEmailRenderer(
                     TestSettings.SHOP,

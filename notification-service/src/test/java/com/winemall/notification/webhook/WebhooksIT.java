@@ -74,7 +74,8 @@ class WebhooksIT {
 
     WebhooksIT() throws IOException {
         database.jdbc
-                .sql("truncate webhook_endpoint, webhook_delivery, administrator_notice")
+                .sql(
+                        "truncate webhook_endpoint, webhook_delivery, administrator_notice, database_data_loss")
                 .update();
         webhookDeliveryJob.start();
     }
@@ -101,6 +102,44 @@ class WebhooksIT {
                 .singleElement()
                 .matches(it -> it.isSignedWith(secret.value(), clock));
         assertThat(secret.value()).matches("whsec_[A-Za-z0-9+/]{64}");
+    }
+
+    @Test
+    void after_a_data_loss_an_endpoint_gets_nothing_until_it_is_confirmed_and_misses_nothing() {
+        var confirmed = add("/", WebhookTopic.ORDERS);
+        var revived = add("/", WebhookTopic.ORDERS);
+        var suspensions =
+                new WebhookSuspensionJob(
+                        endpoints,
+                        new AdministratorNoticeJob(
+                                null, database.emails, database.transaction, database.jdbc),
+                        database.transaction,
+                        clock);
+        database.jdbc.sql("select record_data_loss()").query().singleRow();
+
+        orders.storeEvents(collected(1));
+        send();
+        suspensions.report();
+        clock.advance(Duration.ofSeconds(1));
+        suspensions.report();
+
+        assertThat(receiver.calls).isEmpty();
+        assertThat(endpoints.all())
+                .hasSize(2)
+                .allMatch(it -> it.suspended() && it.needsAttention());
+        assertThat(notices()).containsExactly("SECURITY_NOTICE");
+
+        var rotated = WebhookSecrets.create();
+        endpoints.replaceSecret(confirmed, rotated);
+        endpoints.confirm(confirmed);
+        send();
+
+        assertThat(receiver.calls)
+                .singleElement()
+                .matches(it ->
+                        it.isSignedWith(rotated.value(), clock)
+                                && !it.isSignedWith(secret.value(), clock));
+        assertThat(count(revived, Status.PENDING)).isOne();
     }
 
     @Test

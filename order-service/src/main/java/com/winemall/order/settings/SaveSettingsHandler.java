@@ -17,14 +17,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Saves one section: the new document, its entry in the history and its messages share one commit.
 @Component
 class SaveSettingsHandler {
 
     private static final Logger log = LoggerFactory.getLogger(SaveSettingsHandler.class);
-    private static final JsonMapper JSON = JsonMapper.shared();
 
     private final SettingsReadModel readModel;
     private final SettingsHistoryRepository history;
@@ -56,7 +54,7 @@ class SaveSettingsHandler {
     /// @param basedOn the version of the settings that the editor has seen
     /// @param edit the function that derives the new section from the latest settings
     /// @throws ProblemException if the section was changed after `basedOn`, or breaks a rule, or
-    ///   has a new bank account and the editor has not just logged in
+    ///   has a new or newly confirmed bank account and the editor has not just logged in
     void handle(
             Caller editor, long basedOn, SectionName name, Function<ShopSettings, Section> edit) {
         transaction.executeWithoutResult(_ -> save(editor, basedOn, name, edit));
@@ -77,7 +75,7 @@ class SaveSettingsHandler {
         var stored = readModel.stored().orElse(SettingsPublisher.NOTHING_SAVED);
         var before = readModel.read(stored);
         long version = publisher.versionAfter(before.version());
-        var document = withSection(stored, version, name, edit.apply(before));
+        var document = SettingsPublisher.withSection(stored, version, name, edit.apply(before));
         var after = readModel.read(document);
 
         var last =
@@ -96,8 +94,8 @@ class SaveSettingsHandler {
         }
         rules.check(name, before, after);
         var message = SettingsChanged.of(version, document);
-        var account = after.paymentMethods().account();
-        if (account != null && !account.equals(before.paymentMethods().account())) {
+        var account = after.paymentMethods().payableAccount();
+        if (account != null && !account.equals(before.paymentMethods().payableAccount())) {
             var now = clock.instant();
             StepUpRequiredException.check(now);
             message =
@@ -108,8 +106,10 @@ class SaveSettingsHandler {
                                     account.holder(),
                                     editor.name(),
                                     now));
-            notifier.notifyOfBankAccountChange(
-                    new TransferAccount(account.bank(), account.number(), account.holder()));
+            if (!account.equals(before.paymentMethods().account())) {
+                notifier.notifyOfBankAccountChange(
+                        new TransferAccount(account.bank(), account.number(), account.holder()));
+            }
         }
 
         readModel.store(document);
@@ -123,12 +123,5 @@ class SaveSettingsHandler {
                 .addKeyValue("section", name)
                 .addKeyValue("version", version)
                 .log("shop settings changed");
-    }
-
-    private static String withSection(
-            String stored, long version, SectionName name, Section section) {
-        var document = SettingsPublisher.withVersion(stored, version);
-        document.set(name.field, JSON.valueToTree(section));
-        return JSON.writeValueAsString(document);
     }
 }

@@ -2,6 +2,8 @@ package com.winemall.order.settings;
 
 import com.winemall.contracts.order.SettingsChanged;
 import com.winemall.contracts.topic.Topics;
+import com.winemall.settings.sections.Section;
+import com.winemall.settings.sections.SectionBuilder;
 import com.winemall.starter.database.dataloss.DataLossService;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.outbox.Outbox;
@@ -61,12 +63,19 @@ class SettingsPublisher {
         return Math.max(clock.millis(), Math.max(stored, readModel.get().version()) + 1);
     }
 
-    static ObjectNode withVersion(String stored, long version) {
+    static String withSection(String stored, long version, SectionName name, Section section) {
+        var document = withVersion(stored, version);
+        document.set(name.field, JSON.valueToTree(section));
+        return JSON.writeValueAsString(document);
+    }
+
+    private static ObjectNode withVersion(String stored, long version) {
         return ((ObjectNode) JSON.readTree(stored)).put("version", version);
     }
 
     /// The read models may have a change that this database has lost. The stored settings therefore
-    /// get a new version, which puts them in force everywhere.
+    /// get a new version, which puts them in force everywhere. The lost change may have replaced
+    /// the bank account, so that is suspended.
     @Scheduled(fixedDelay = 1, timeUnit = TimeUnit.SECONDS)
     void republishAfterDataLoss() {
         var loss = dataLosses.lastNoticedAt().orElse(null);
@@ -82,9 +91,21 @@ class SettingsPublisher {
         long lostAtMost = Math.max(loss.toEpochMilli(), readModel.get().version());
         if (readModel.read(stored).version() < lostAtMost) {
             long version = versionAfter(lostAtMost);
-            var document = JSON.writeValueAsString(withVersion(stored, version));
+            var methods = readModel.read(stored).paymentMethods();
+            boolean suspends = methods.payableAccount() != null;
+            var document =
+                    suspends
+                            ? withSection(
+                                    stored,
+                                    version,
+                                    SectionName.PAYMENT_METHODS,
+                                    SectionBuilder.from(methods)
+                                            .set("accountSuspended", true)
+                                            .build())
+                            : JSON.writeValueAsString(withVersion(stored, version));
             readModel.store(document);
-            publish(SettingsChanged.of(version, document));
+            var message = SettingsChanged.of(version, document);
+            publish(suspends ? message.withBankAccountSuspendedAt(loss) : message);
             log.atInfo()
                     .addKeyValue("version", version)
                     .log("shop settings republished after a data loss");

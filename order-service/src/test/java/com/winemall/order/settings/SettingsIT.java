@@ -652,6 +652,40 @@ class SettingsIT {
         }
     }
 
+    @Test
+    void after_a_data_loss_nobody_is_asked_to_transfer_until_the_bank_account_is_confirmed() {
+        var old = Client.newPerson(shop.admin.port(), TestTokens::adminWithOldLogin);
+        var path = "/api/settings/payment-methods";
+        var edit =
+                """
+                {"basedOn":%d,"value":{"offered":[{"method":"PROVIDER"},{"method":"TRANSFER"}],"atPickupWithin":"P2D",
+                 "transferWithin":"P2D","account":{"bank":"Bank","number":"123","holder":"Cave"}%s}}
+                """;
+        shop.admin.put(path, edit.formatted(readModel.get().version(), "")).expect(200);
+        var order = shop.paymentRequested();
+        assertThat(shop.get(order, "/payment-methods").text("/account/number")).isEqualTo("123");
+
+        try (var topic = TestTopic.open(Topics.ORDER_SETTINGS)) {
+            // The database's own time is behind the advanced clock.
+            jdbc.sql("insert into database_data_loss (lost_after, noticed_at) values (now(), ?)")
+                    .param(utc(TestClock.now().plusMillis(1)))
+                    .update();
+            topic.await(it -> it.bankAccountSuspendedAt() != null);
+        } finally {
+            jdbc.sql("delete from database_data_loss").update();
+            awaitAsTimePasses().until(() -> !gate.isSellingStopped());
+        }
+        readModel.refresh();
+        shop.admin.put(path, edit.formatted(readModel.get().version(), "")).expect(200);
+
+        assertThat(shop.get(order, "/payment-methods").content())
+                .doesNotContain("TRANSFER", "account");
+        var confirmation = edit.formatted(readModel.get().version(), ",\"accountSuspended\":false");
+        old.put(path, confirmation).assertProblem(401, "INSUFFICIENT_USER_AUTHENTICATION");
+        shop.admin.put(path, confirmation).expect(200);
+        assertThat(shop.get(order, "/payment-methods").text("/account/number")).isEqualTo("123");
+    }
+
     private OrderId placedForDelivery() {
         return shop.order(",\"fulfilment\":" + TO_ADDRESS).expect(202).orderId();
     }

@@ -86,7 +86,7 @@ class RestoreIT {
             for (var database : DATABASES) {
                 backups.restore(database, database.equals("notifications") ? later : moment);
             }
-            for (var database : List.of("orders", "users")) {
+            for (var database : List.of("orders", "users", "notifications")) {
                 MallDatabases.run(database, "select record_data_loss()::text");
             }
             MALL.reopen();
@@ -129,7 +129,7 @@ class RestoreIT {
                         .post("/api/orders", customer.accessToken(), body, Map.of())
                         .expect(503);
         assertThat(rejection.body().get("code").asString()).isEqualTo("SELLING_STOPPED");
-        operator.awaitDataLosses("order-service", "user-service");
+        operator.awaitDataLosses("order-service", "user-service", "notification-service");
         operator.resolveDataLosses();
     }
 

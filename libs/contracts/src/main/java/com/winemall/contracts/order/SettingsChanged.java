@@ -11,9 +11,15 @@ import org.jspecify.annotations.Nullable;
 /// @param document the JSON of `SavedSettings` in `libs/settings`. It is a string, so that a
 ///   consumer also stores the fields that only newer versions know.
 /// @param newBankAccount the new bank account; present only in the first message about the change
-///   that has saved it
+///   that has saved or confirmed it
+/// @param bankAccountSuspendedAt when a data loss suspended the bank account; present only in the
+///   first message about that
 public record SettingsChanged(
-        String shop, long version, String document, @Nullable NewBankAccount newBankAccount)
+        String shop,
+        long version,
+        String document,
+        @Nullable NewBankAccount newBankAccount,
+        @Nullable Instant bankAccountSuspendedAt)
         implements Message {
 
     /// The new bank account for customer transfers.
@@ -23,11 +29,15 @@ public record SettingsChanged(
             String bank, String number, String holder, String savedBy, Instant at) {}
 
     public static SettingsChanged of(long version, String document) {
-        return new SettingsChanged("shop", version, document, null);
+        return new SettingsChanged("shop", version, document, null, null);
     }
 
     public SettingsChanged with(NewBankAccount account) {
-        return new SettingsChanged(shop, version, document, account);
+        return new SettingsChanged(shop, version, document, account, bankAccountSuspendedAt);
+    }
+
+    public SettingsChanged withBankAccountSuspendedAt(Instant at) {
+        return new SettingsChanged(shop, version, document, newBankAccount, at);
     }
 
     @Override

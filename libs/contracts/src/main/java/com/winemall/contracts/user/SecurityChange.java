@@ -23,5 +23,9 @@ public enum SecurityChange {
     WEBHOOK_ADDED,
     WEBHOOK_CHANGED,
     WEBHOOK_SECRET_REPLACED,
-    BANK_ACCOUNT_CHANGED
+    /// The database of webhooks has lost data, which suspended these endpoints.
+    WEBHOOKS_SUSPENDED,
+    BANK_ACCOUNT_CHANGED,
+    /// The database of settings has lost data, which suspended the bank account.
+    BANK_ACCOUNT_SUSPENDED
 }

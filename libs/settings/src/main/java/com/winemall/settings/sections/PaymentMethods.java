@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 ///   counts banking days, and one more is added
 /// @param account the bank account for transfers; retained when transfers are disabled, because
 ///   earlier orders may still await payment
+/// @param accountSuspended true from a data loss until an administrator confirms or replaces the
+///   account, which may be a former one; otherwise absent
 public record PaymentMethods(
         List<OfferedMethod> offered,
         List<OnlineMethod> onlineMethods,
@@ -34,8 +36,18 @@ public record PaymentMethods(
                         required = true,
                         property = "winemall.payment-methods.transfer-within")
                 Duration transferWithin,
-        @Nullable BankAccount account)
+        @Nullable BankAccount account,
+        @Nullable Boolean accountSuspended)
         implements Section {
+
+    /// Returns the account that customers may be asked to pay into.
+    public @Nullable BankAccount payableAccount() {
+        return hasSuspendedAccount() ? null : account;
+    }
+
+    public boolean hasSuspendedAccount() {
+        return Boolean.TRUE.equals(accountSuspended);
+    }
 
     public boolean offers(PaymentMethod method) {
         return offered.stream().anyMatch(it -> it.method() == method);

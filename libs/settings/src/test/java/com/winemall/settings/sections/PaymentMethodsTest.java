@@ -39,7 +39,8 @@ class PaymentMethodsTest {
                                     List.of(OnlineMethod.CARD),
                                     DAY,
                                     DAY,
-                                    new BankAccount("Bank", "1", "Cellar")));
+                                    new BankAccount("Bank", "1", "Cellar"),
+                                    null));
 
     @Test
     void a_method_that_is_limited_to_a_group_is_offered_only_to_its_members() {
@@ -107,6 +108,7 @@ class PaymentMethodsTest {
                                 List.of(OnlineMethod.CARD),
                                 Duration.ofDays(3),
                                 Duration.ofDays(2),
-                                new BankAccount("bank", "number", "holder")));
+                                new BankAccount("bank", "number", "holder"),
+                                null));
     }
 }

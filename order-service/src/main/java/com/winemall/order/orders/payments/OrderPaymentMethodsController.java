@@ -75,7 +75,8 @@ class OrderPaymentMethodsController {
                     the `reference` to quote: an ISO 11649 creditor reference, or the order number
                     for payments in won. While the order awaits a euro transfer to an IBAN, `qrCode`
                     is an EPC QR code for the outstanding balance. Fetch it again whenever the order
-                    changes. An account outside the EEA has one only with its BIC.
+                    changes. An account outside the EEA has one only with its BIC. These fields are
+                    absent while the account is suspended after a data loss.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes("404 ORDER_NOT_FOUND")
@@ -87,7 +88,7 @@ class OrderPaymentMethodsController {
         var chosen = order.offlinePayment();
         boolean isByTransfer = chosen != null && chosen.method() == PaymentMethod.TRANSFER;
         var shop = settings.get();
-        var account = shop.paymentMethods().account();
+        var account = shop.paymentMethods().payableAccount();
         if (account == null || !(isByTransfer || methods.contains(PaymentMethod.TRANSFER))) {
             return OrderPaymentMethods.withoutTransfer(withWindows);
         }

@@ -22,6 +22,7 @@ import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -36,11 +37,14 @@ public final class OrderForms {
     /// @param onlineMethods the methods to offer through Stripe: `CARD` (with wallets), `PAYPAL`,
     ///   `KLARNA`, `IDEAL`, `BANCONTACT`, `EPS` or `TWINT`; omit to keep the current ones
     /// @param account the bank account for transfers; omit to keep the current one
+    /// @param accountSuspended false to confirm an account that a data loss has suspended, which
+    ///   needs step-up authentication. Another account also ends the suspension
     /// @param settings the section's single-value settings, by name
     public record PaymentMethodsForm(
             @NotNull @Size(min = 1) List<@NotNull @Valid PaymentMethodForm> offered,
             @Nullable @Size(min = 1, max = 20) List<@NotNull String> onlineMethods,
             @Nullable @Valid BankAccountForm account,
+            @Nullable Boolean accountSuspended,
             @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
             implements SectionForm<PaymentMethods> {
 
@@ -52,6 +56,9 @@ public final class OrderForms {
                     && methods.stream().anyMatch(it -> it.method() == PaymentMethod.TRANSFER)) {
                 throw ProblemException.invalid("value.account", "is needed for transfers");
             }
+            boolean isConfirmed =
+                    Boolean.FALSE.equals(accountSuspended)
+                            || !Objects.equals(next, before.account());
             section.set("offered", methods)
                     .set(
                             "onlineMethods",
@@ -59,7 +66,8 @@ public final class OrderForms {
                                     ? before.onlineMethods()
                                     : OnlineMethodParser.parse(
                                             "value.onlineMethods", onlineMethods))
-                    .set("account", next);
+                    .set("account", next)
+                    .set("accountSuspended", isConfirmed ? null : before.accountSuspended());
         }
     }
 
