@@ -185,6 +185,27 @@ class NotificationServiceIT {
     }
 
     @Test
+    void a_guest_who_takes_an_order_back_gets_its_confirmation_even_if_the_events_are_swapped() {
+        var member = new CustomerId(UuidCreator.getTimeOrderedEpoch());
+        var mistyped = member + "@example.com";
+        USERS.send(
+                new CustomerRegistered(
+                        member, 1, mistyped, "Lee", "en", TestClock.now(), CONFIRMED));
+        ORDERS.send(new OrderEvent.OrderClaimed(order, 6, member, DUE));
+        ORDERS.send(
+                new OrderEvent.OrderPaid(order, 5, customer, 1, 1_000, DUE, purchase(1, 1_000)));
+        sending.await().until(() -> SES.emailsTo(mistyped).size() == 1);
+
+        USERS.send(registered("Jane", "en"));
+        ORDERS.send(new OrderEvent.OrderEmailCorrected(order, 8, customer, 1, DUE));
+        ORDERS.send(new OrderEvent.OrderClaimed(order, 7, customer, DUE));
+
+        awaitEmail();
+        assertThat(emailsOfCustomer()).containsExactly("ORDER_PAID", "ORDER_PAID");
+        assertThat(SES.emailsTo(mistyped)).hasSize(1);
+    }
+
+    @Test
     void a_korean_customer_gets_an_email_about_an_accepted_order() {
         USERS.send(registered("김하늘", "ko"));
 

@@ -3,6 +3,7 @@ package com.winemall.notification.email;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.database.jdbc.RecordMapper;
@@ -36,20 +37,24 @@ public class OrderRecipientRepository {
     /// it.
     public void reassign(OrderEvent.OrderClaimed claim) {
         if (store(claim, claim.customerId(), null)) {
-            jdbc.sql(
-                            """
-                            update email set customer_id = :account, customer_version = null
-                            where %s
-                              and not exists (select from customer where id = :account and deleted)
-                              and not exists (select from email own
-                                              where (own.cause, own.kind, own.customer_id)
-                                                    = (email.cause, email.kind, :account))
-                            """
-                                    .formatted(ABOUT_ORDER))
-                    .param("order", claim.orderId().toString())
-                    .param("account", claim.customerId().value())
-                    .update();
+            move(claim.orderId(), claim.customerId());
         }
+    }
+
+    private void move(OrderId order, CustomerId owner) {
+        jdbc.sql(
+                        """
+                        update email set customer_id = :account, customer_version = null
+                        where %s
+                          and not exists (select from customer where id = :account and deleted)
+                          and not exists (select from email own
+                                          where (own.cause, own.kind, own.customer_id)
+                                                = (email.cause, email.kind, :account))
+                        """
+                                .formatted(ABOUT_ORDER))
+                .param("order", order.toString())
+                .param("account", owner.value())
+                .update();
     }
 
     /// Holds the order's emails back until the corrected address has arrived from user-service, and
@@ -58,6 +63,8 @@ public class OrderRecipientRepository {
         if (!store(correction, correction.customerId(), correction.customerVersion())) {
             return;
         }
+        // The guest may have taken the order back, and that event may arrive later.
+        move(correction.orderId(), correction.customerId());
         var order = correction.orderId().toString();
         jdbc.sql(
                         "update email set customer_version = :version where status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING', 'IN_DOUBT') and "

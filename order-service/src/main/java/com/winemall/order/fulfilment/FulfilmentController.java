@@ -125,9 +125,16 @@ class FulfilmentController {
     OrderView choose(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewFulfilment body) {
         var requested =
                 body.resolve(settings.get().fulfilment(), settings.get().law().country(), "");
+        var formerGuest = Caller.currentFormerGuest();
         var outcome =
                 groupCommitter.change(
-                        new OrderId(id), caller.id(), it -> it.fulfilment().choose(requested));
+                        new OrderId(id),
+                        caller.id(),
+                        it -> {
+                            var result = it.fulfilment().choose(requested);
+                            it.guest().reviewRedirection(formerGuest);
+                            return result;
+                        });
         return OrderView.of(orderOrThrow(id, outcome));
     }
 
@@ -141,6 +148,9 @@ class FulfilmentController {
                     rises. For a paid order, the customer is notified by email, and a move to a cheaper
                     zone refunds the difference. The customer gets `ORDER_PACKED` once the order has
                     `sentToCellarAt`.
+
+                    If the customer has claimed the order from a guest, and does not use the browser that
+                    placed it, the order gets the hold `REDIRECTED`.
 
                     - `FULFILMENT_NOT_POSSIBLE`: the order is for pick-up.
                     - `FULFILMENT_MISSING`: the customer has not chosen a fulfilment method. Staff
@@ -178,7 +188,14 @@ class FulfilmentController {
                 orderChanges.change(
                         new OrderId(id),
                         isOwn.or(_ -> caller.has(Role.CELLAR) || caller.has(Role.SUPPORT)),
-                        it -> it.box().changeAddress(requested, !isOwn.test(it.order())));
+                        it -> {
+                            boolean byStaff = !isOwn.test(it.order());
+                            var result = it.box().changeAddress(requested, byStaff);
+                            if (!byStaff) {
+                                it.guest().reviewRedirection(Caller.currentFormerGuest());
+                            }
+                            return result;
+                        });
         var order = orderOrThrow(id, outcome);
         log.atInfo()
                 .addKeyValue("orderId", id)

@@ -23,7 +23,13 @@ public final class InMemoryUserClient implements UserClient, UserDirectoryClient
 
     private final List<User> users = new CopyOnWriteArrayList<>();
     private final Map<UUID, List<CustomerId>> groups = new ConcurrentHashMap<>();
+    private final Map<CustomerId, List<CustomerId>> guests = new ConcurrentHashMap<>();
     private volatile boolean isUnavailable;
+
+    /// Sets the guests who have the account's email address.
+    public void setGuests(CustomerId account, CustomerId... ids) {
+        guests.put(account, List.of(ids));
+    }
 
     /// Lets the lookups for invoices fail.
     public void setUnavailable(boolean unavailable) {
@@ -65,7 +71,8 @@ public final class InMemoryUserClient implements UserClient, UserDirectoryClient
 
     @Override
     public ConfirmedEmailLookupApi.ConfirmedEmail confirmedEmailOf(CustomerId id) {
-        return new ConfirmedEmailLookupApi.ConfirmedEmail("mailbox hash of " + id, List.of());
+        return new ConfirmedEmailLookupApi.ConfirmedEmail(
+                "mailbox hash of " + id, guests.getOrDefault(id, List.of()));
     }
 
     @Override

@@ -11,6 +11,7 @@ import com.winemall.local.country.Country;
 import com.winemall.local.wines.SampleShop;
 import com.winemall.test.TestClock;
 import java.io.PrintWriter;
+import java.net.CookieManager;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -134,8 +135,13 @@ public final class Shop implements AutoCloseable {
 
     /// Returns a guest whose session lasts for as long as an access token.
     public Shopper guest(String address, MallClient network) {
+        return guest(address, network, new CookieManager());
+    }
+
+    public Shopper guest(String address, MallClient network, CookieManager browser) {
         var token =
                 network.openSession(
+                        browser,
                         "/api/session/guest",
                         Map.of("email", address, "name", "Guest Roe", "locale", "en"));
         return new Shopper(this, new Login(network, address, "", token));
@@ -143,6 +149,10 @@ public final class Shop implements AutoCloseable {
 
     /// Proves an address that has no account with a login link, and returns the new account.
     public Shopper signUpWithLink(String address) {
+        return signUpWithLink(address, new CookieManager());
+    }
+
+    public Shopper signUpWithLink(String address, CookieManager browser) {
         gateway.post("/api/auth/login-links", null, Map.of("email", address, "locale", "en"))
                 .expect(202);
         var link =
@@ -157,7 +167,7 @@ public final class Shop implements AutoCloseable {
                         gateway,
                         address,
                         "",
-                        gateway.openSession("/api/session/login-link", link)));
+                        gateway.openSession(browser, "/api/session/login-link", link)));
     }
 
     /// The emails that have reached the simulator of Amazon SES.

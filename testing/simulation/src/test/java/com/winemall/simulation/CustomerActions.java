@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What customers and their banks do in a [History].
@@ -81,6 +82,18 @@ final class CustomerActions {
                             3,
                             CustomerActions::isGuestOrder,
                             CustomerActions::claim),
+                    new Action(
+                            "take a claimed order back",
+                            3,
+                            order -> order.placement().claimedFrom() != null,
+                            CustomerActions::takeBack),
+                    withAccount(
+                            "redirect a claimed order",
+                            6,
+                            order ->
+                                    order.placement().claimedFrom() != null
+                                            && order.status() == PREPARING,
+                            CustomerActions::changeAddress),
                     withAccount(
                             "correct a guest's address",
                             2,
@@ -204,6 +217,41 @@ final class CustomerActions {
         }
         shop.run(shop.orders.claim(claimed.id, Customer.KIM.id()));
         context.log("%s claims %s of the guest %s.", Customer.KIM, claimed, claimed.customer);
+        noteOwners(shop);
+    }
+
+    private static void takeBack(ActionContext context) {
+        var shop = context.shop();
+        var guest = Customer.PARK;
+        if (shop.formerCustomers.contains(guest)) {
+            return;
+        }
+        var before =
+                shop.notes().stream()
+                        .collect(
+                                Collectors.toMap(
+                                        it -> it.id, it -> shop.orders.get(it.id).state()));
+        shop.run(shop.orders.takeBack(guest.id()));
+        context.log("%s corrects the email address, and takes back what was claimed.", guest);
+        noteOwners(shop);
+        for (var notes : shop.notes()) {
+            var was = new Order(before.get(notes.id));
+            var order = shop.orders.get(notes.id);
+            if (was.placement().claimedFrom() == null || order.status() != PREPARING) {
+                continue;
+            }
+            shop.noteMove(notes, Place.of(was), Place.of(order));
+            boolean isBack =
+                    notes.customer == guest
+                            && Objects.equals(
+                                    order.fulfilment(), was.placement().claimedFulfilment());
+            if (!isBack && order.hold() == null) {
+                throw new Violation(notes + " is neither back with its guest nor on hold");
+            }
+        }
+    }
+
+    private static void noteOwners(SimulatedShop shop) {
         for (var notes : shop.notes()) {
             var order = shop.orders.get(notes.id);
             notes.customer = Customer.of(order);
@@ -316,8 +364,22 @@ final class CustomerActions {
         var place = context.oneOf(Place.ADDRESSES);
         var requested = place.fulfilment.withNote("Ring " + context.between(2, 9) + " times");
         var former = Place.of(context.order());
-        if (context.change(it -> it.box().changeAddress(requested, false))
-                instanceof FulfilmentRules.Outcome.Done) {
+        var before = context.order().fulfilment();
+        var outcome =
+                context.change(it -> {
+                    var result = it.box().changeAddress(requested, false);
+                    it.guest().reviewRedirection(null);
+                    return result;
+                });
+        if (outcome instanceof FulfilmentRules.Outcome.Done) {
+            var order = context.order();
+            if (order.placement().claimedFrom() != null
+                    && !requested.equals(before)
+                    && !requested.equals(order.placement().claimedFulfilment())
+                    && order.hold() == null) {
+                throw new Violation(
+                        context.notes() + " was redirected after a claim, and can ship");
+            }
             context.shop().noteMove(context.notes(), former, place);
             context.log(
                     "%s changes the address of %s, for %s.",

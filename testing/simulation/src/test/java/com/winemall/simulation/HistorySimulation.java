@@ -42,7 +42,12 @@ class HistorySimulation {
         }
         // What never happens is not tested.
         if (SEEDS >= SEEDS_DEFAULT) {
-            assertThat(occurred).containsAll(History.ACTIONS.stream().map(Action::name).toList());
+            assertThat(
+                            History.ACTIONS.stream()
+                                    .map(Action::name)
+                                    .filter(it -> !occurred.contains(it)))
+                    .as("actions without an effect")
+                    .isEmpty();
         }
     }
 }

@@ -62,7 +62,7 @@ final class PosActions {
                         .orElseThrow();
         return new Action(
                 name + ": " + ofStaff,
-                1,
+                2,
                 first.suits(),
                 context ->
                         context.shop()

@@ -200,6 +200,16 @@ final class SimulatedOrders implements SimulatedService {
                 batch -> batch.get(id).guest().claimFor(account));
     }
 
+    /// As `GuestOrderService`, when the guest has corrected the address after all claims.
+    Following takeBack(CustomerId guest) {
+        var correctedAt = now().plusMillis(1);
+        return transaction(
+                orders.values().stream()
+                        .filter(it -> guest.equals(it.placement().claimedFrom()))
+                        .toList(),
+                batch -> batch.all().forEach(it -> it.guest().takeBackFor(guest, correctedAt)));
+    }
+
     Following addToBox(OrderId id, OrderId first) {
         return transaction(
                 List.of(orders.get(id), orders.get(first)),

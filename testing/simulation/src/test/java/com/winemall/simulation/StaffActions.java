@@ -93,7 +93,9 @@ final class StaffActions {
                     new Action(
                             "end a review",
                             4,
-                            order -> order.hold() == FulfilmentHold.REVIEW,
+                            order ->
+                                    order.hold() == FulfilmentHold.REVIEW
+                                            || order.hold() == FulfilmentHold.REDIRECTED,
                             StaffActions::endReview),
                     new Action("a database goes back", 2, in(PREPARING, READY), StaffActions::loss),
                     new Action("the audit names an order", 1, PAID, StaffActions::putInDoubt),

@@ -151,6 +151,10 @@ public final class TestTokens {
         return signed(KEY, new JWTClaimsSet.Builder(claims).claim(claim, value).build());
     }
 
+    public static String inBrowserOf(CustomerId id, CustomerId formerGuest) {
+        return customerWith(id, "former_guest", formerGuest.toString());
+    }
+
     private static JWTClaimsSet claims(CustomerId id, List<String> roles, Instant expiry) {
         return new JWTClaimsSet.Builder()
                 .issuer(ISSUER)

@@ -86,10 +86,10 @@ public sealed interface OrderEvent extends Message {
         }
     }
 
-    /// The owner of a guest's email address added the guest's order to their account. This happens
-    /// to an order at most once.
+    /// The owner of a guest's email address added the guest's order to their account, or the guest
+    /// took it back.
     ///
-    /// @param customerId the account that owns the order from now on
+    /// @param customerId the customer who owns the order from now on
     record OrderClaimed(OrderId orderId, long version, CustomerId customerId, Instant claimedAt)
             implements OrderEvent {}
 

@@ -43,8 +43,8 @@ public sealed interface UserEvent extends Message {
             AccountState accountState)
             implements UserEvent {}
 
-    /// A guest or staff corrected the guest's email address. The `CustomerChanged` with the same
-    /// version has the new address.
+    /// A guest or staff corrected the guest's email address, or an unconfirmed account confirmed
+    /// another one. The `CustomerChanged` with the same version has the new address.
     ///
     /// @param mailboxHash the keyed hash of the new mailbox, as in the JWT claim `mailbox_hash`
     record GuestEmailCorrected(CustomerId customerId, long version, String mailboxHash, Instant at)

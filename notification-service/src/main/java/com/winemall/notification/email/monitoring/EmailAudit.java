@@ -114,7 +114,7 @@ class EmailAudit {
                            union all
                            select 'ORDER_CLAIMED ' || customer_id
                            from order_recipient
-                           where order_id = requested.id::text and customer_version is null) as items
+                           where order_id = requested.id::text) as items
                 from (select unnest(:ids::uuid[])
                       union
                       select left(cause, 36)::uuid

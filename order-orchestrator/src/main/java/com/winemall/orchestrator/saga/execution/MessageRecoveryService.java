@@ -69,7 +69,7 @@ public class MessageRecoveryService {
         for (var republished : events) {
             var event = republished.event();
             if (event instanceof OrderEvent.OrderClaimed claim) {
-                sagas.changeCustomer(order, claim.customerId());
+                sagas.changeCustomer(claim);
             }
             if (!logged.remove(event.getClass())) {
                 missing.add(new Logged(order, LogEntry.republished(saga, event, republished.at())));

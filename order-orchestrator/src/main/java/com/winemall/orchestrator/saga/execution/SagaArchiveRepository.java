@@ -35,7 +35,7 @@ class SagaArchiveRepository implements RetentionPolicyProvider {
                  message jsonb, sent_outcome boolean)) as entries
             """;
 
-    private static final Duration RETENTION = Duration.ofDays(90);
+    static final Duration RETENTION = Duration.ofDays(90);
 
     private final JdbcClient jdbc;
 

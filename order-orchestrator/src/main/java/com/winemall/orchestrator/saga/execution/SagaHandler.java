@@ -73,7 +73,7 @@ public class SagaHandler {
                 var target = saga == null || started.containsKey(orderId) ? started : changed;
                 target.put(orderId, decision.saga());
                 if (message instanceof EventReceived(OrderClaimed claim)) {
-                    sagas.changeCustomer(orderId, claim.customerId());
+                    sagas.changeCustomer(claim);
                 }
             }
             decision.log().forEach(entry -> entries.add(new Logged(orderId, entry)));

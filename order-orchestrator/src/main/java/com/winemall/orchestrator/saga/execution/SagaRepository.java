@@ -3,8 +3,8 @@ package com.winemall.orchestrator.saga.execution;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.orchestrator.saga.LogEntry;
 import com.winemall.orchestrator.saga.Saga;
@@ -185,16 +185,21 @@ public class SagaRepository {
         SagaLogRow.TABLE.insert(jdbc, SagaLogRow.of(entries));
     }
 
-    /// Stores the new customer of a locked saga. [#store] writes its order only once.
-    public void changeCustomer(OrderId order, CustomerId customer) {
+    /// Stores the new customer of a locked saga. [#store] writes its order only once. A guest can
+    /// take an order back, so a claim that arrives after a newer one is ignored.
+    public void changeCustomer(OrderEvent.OrderClaimed claim) {
         jdbc.sql(
                         """
                         update saga_order
                         set order_placed = jsonb_set(order_placed, '{customerId}', to_jsonb(:customer::text))
                         where order_id = :order
+                          and not exists (select from saga_log
+                                          where order_id = :order and message_type = 'OrderClaimed'
+                                            and (message ->> 'version')::bigint > :version)
                         """)
-                .param("customer", customer.toString())
-                .param("order", order.value())
+                .param("customer", claim.customerId().toString())
+                .param("version", claim.version())
+                .param("order", claim.orderId().value())
                 .update();
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.AdjustedLine;
+import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent;
@@ -20,6 +21,7 @@ import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.orchestrator.OtherServices;
 import com.winemall.orchestrator.saga.Decision;
 import com.winemall.orchestrator.saga.LogEntry;
+import com.winemall.orchestrator.saga.SagaMessage;
 import com.winemall.orchestrator.saga.SagaMessage.EventReceived;
 import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.starter.jobs.HousekeepingJob;
@@ -27,6 +29,8 @@ import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -95,6 +99,43 @@ class SagaArchiveRepositoryIT {
         assertThat(timeline(old)).hasSize(7).isEqualTo(timeline);
         assertThat(queries.find(old.orderId()).orElseThrow().saga()).isEqualTo(saga);
         assertThat(queries.log(old.orderId())).noneMatch(it -> it.kind() == LogEntry.Kind.COMMAND);
+    }
+
+    @Test
+    void free_text_is_erased_from_the_archived_restored_and_current_sagas_of_deleted_accounts(
+            @Autowired FreeTextErasureJob erasure) {
+        var archived = refundedAndCancelled();
+        var restored = cancelledByOperator();
+        archiveAfter(91);
+        handle(restored);
+        var orders = List.of(archived, restored, refundedAndCancelled(), cancelledByOperator());
+        var kept = refundedAndCancelled();
+        var entries = orders.stream().map(it -> timeline(it).size()).toList();
+        assertThat(orders).map(this::storedTextOf).allMatch(it -> it.contains("Kim"));
+
+        erasure.erase(
+                _ -> orders.stream().map(OrderPlaced::customerId).collect(Collectors.toSet()));
+
+        assertThat(orders).map(this::storedTextOf).noneMatch(it -> it.contains("Kim"));
+        assertThat(orders.stream().map(it -> timeline(it).size())).isEqualTo(entries);
+        assertThat(storedTextOf(kept)).contains("Kim called", "Dear Kim", "Cash to Kim");
+    }
+
+    @Test
+    void a_replayed_claim_does_not_undo_that_the_guest_has_taken_the_order_back() {
+        var order = paidOrder();
+        var claim =
+                new OrderEvent.OrderClaimed(
+                        order.orderId(), 20, OtherServices.someone(), clock.instant());
+        handle(claim);
+        handle(
+                new OrderEvent.OrderClaimed(
+                        order.orderId(), 21, order.customerId(), clock.instant()));
+
+        handle(claim);
+
+        assertThat(queries.find(order.orderId()).orElseThrow().saga().order().customerId())
+                .isEqualTo(order.customerId());
     }
 
     @Test
@@ -205,5 +246,67 @@ class SagaArchiveRepositoryIT {
                         .returnResult(String.class)
                         .getResponseBody();
         return JsonMapper.shared().readTree(body).valueStream().toList();
+    }
+
+    private OrderPlaced refundedAndCancelled() {
+        var order = mall.anOrderWithCoupon();
+        var id = order.orderId();
+        var now = clock.instant();
+        handler.handle(
+                List.of(
+                        new EventReceived(order),
+                        new EventReceived(
+                                new OrderEvent.OrderCancelRequested(
+                                        id,
+                                        9,
+                                        CancelReason.OPERATOR,
+                                        "Kim called",
+                                        now,
+                                        null,
+                                        "Dear Kim")),
+                        new EventReceived(
+                                new OrderEvent.OrderRefunded(
+                                        id,
+                                        10,
+                                        order.customerId(),
+                                        1_000,
+                                        now,
+                                        "Cash to Kim",
+                                        "Sorry, Kim",
+                                        false,
+                                        List.of(),
+                                        List.of(),
+                                        null,
+                                        null,
+                                        null,
+                                        null,
+                                        null))));
+        return order;
+    }
+
+    private OrderPlaced cancelledByOperator() {
+        var order = mall.anOrderWithCoupon();
+        handler.handle(
+                List.of(
+                        new EventReceived(order),
+                        new SagaMessage.OperatorRequest(
+                                order.orderId(),
+                                SagaMessage.OperatorAction.CANCEL,
+                                "Operator",
+                                "Kim called",
+                                "Dear Kim")));
+        return order;
+    }
+
+    private String storedTextOf(OrderPlaced order) {
+        return Stream.of("saga", "saga_log", "archived_saga")
+                .flatMap(table ->
+                        jdbc
+                                .sql("select it::text from " + table + " it where order_id = ?")
+                                .param(order.orderId().value())
+                                .query(String.class)
+                                .list()
+                                .stream())
+                .collect(Collectors.joining());
     }
 }

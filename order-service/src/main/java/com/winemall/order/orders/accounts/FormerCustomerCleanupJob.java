@@ -13,9 +13,9 @@ import org.springframework.stereotype.Component;
 /// Cancels the orders of former customers that are unpaid or cannot be sent, and removes these
 /// customers from the waitlists of releases. Paid orders with an address are still sent.
 ///
-/// It also deletes the addresses, gift messages and notes in their orders, adjustments and refunds.
-/// For paid orders, this happens when the retention period for contracts is over, and for other
-/// orders at once.
+/// It also erases the personal data in their orders: the reasons for cancellations and refunds at
+/// once, and staff notes together with the contact. Addresses and gift messages stay for the
+/// retention period for contracts if the order was paid.
 @Component
 class FormerCustomerCleanupJob {
 
@@ -51,6 +51,7 @@ class FormerCustomerCleanupJob {
         orders.cancelOf(customers);
         deletions.add(customers);
         contacts.deleteSettled();
+        orders.eraseFreeTextOf(customers);
         var ids = deletedAccounts.stream().map(CustomerDeleted::customerId).toList();
         limits.remove(ids);
         eraser.erase(ids);

@@ -11,6 +11,7 @@ import com.winemall.order.orders.queries.BuyerRepository;
 import com.winemall.settings.installation.RetentionPeriods;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -42,18 +43,35 @@ class FormerCustomerOrderService {
             left join payment on payment.order_id = customer_order.id
             where (fulfilment ->> 'type' = 'DELIVERY'
                    or gift_message is not null
-                   or cancel_note is not null or cancel_message is not null
-                   or exists (select from order_note where order_id = customer_order.id)
-                   or exists (select from order_adjustment
-                              where order_id = customer_order.id
-                                and (order_adjustment.reason is not null or message is not null))
-                   or exists (select from refund
-                              where order_id = customer_order.id and settlement <> ''))
+                   or claimed_fulfilment is not null
+                   or exists (select from order_note where order_id = customer_order.id))
               and (customer_order.updated_at < :before
                    or customer_order.status in ('STOCK_OUT', 'TIMEOUT', 'CANCELLED')
                       and payment.captured_at is null)
-            limit :max
             """;
+    private static final String WITH_REASONS =
+            """
+            select id
+            from former_customer
+            join customer_order using (customer_id)
+            where (cancel_note is not null or cancel_message is not null
+                   or exists (select from order_adjustment
+                              where order_id = customer_order.id
+                                and (order_adjustment.reason is not null or message is not null))
+                   or exists (select from refund where order_id = customer_order.id and settlement <> ''))
+            """;
+
+    /// Staff may need their notes for as long as they need the contact.
+    private static final String WITH_NEEDLESS_NOTES =
+            """
+            select id
+            from former_customer
+            join customer_order using (customer_id)
+            where former_customer.email is null
+              and status not in ('PREPARING', 'READY')
+              and exists (select from order_note where order_id = customer_order.id)
+            """;
+
     private static final int ERASE_BATCH_SIZE = 500;
 
     private final JdbcClient jdbc;
@@ -113,26 +131,49 @@ class FormerCustomerOrderService {
         return orders.query((row, _) -> new OrderId(row.getObject("id", UUID.class))).set();
     }
 
-    void erasePersonalDataIfDue() {
-        var before = utc(clock.instant().minus(retention.contracts()));
-        Set<OrderId> due;
-        do {
-            due =
-                    ids(
-                            jdbc.sql(WITH_PERSONAL_DATA)
-                                    .param("before", before)
-                                    .param("max", ERASE_BATCH_SIZE));
-            changeIfStillFormer(due, this::erasePersonalData);
-        } while (due.size() == ERASE_BATCH_SIZE);
+    void eraseFreeTextOf(List<UUID> customers) {
+        eraseFreeText(
+                "and customer_id = any(:customers::uuid[])",
+                Map.of("customers", texts(customers, id -> id)));
     }
 
-    private void erasePersonalData(List<LockedOrder> orders) {
-        if (!orders.isEmpty()) {
-            orders.forEach(LockedOrder::erasePersonalData);
-            notes.deleteOf(orders.stream().map(it -> it.order().id()).collect(Collectors.toSet()));
-            log.atInfo()
-                    .addKeyValue("orders", orders.size())
-                    .log("personal data of former customers deleted");
-        }
+    /// Includes the text that staff have entered since a deletion.
+    void erasePersonalDataIfDue() {
+        eraseFreeText("", Map.of());
+        var before = utc(clock.instant().minus(retention.contracts()));
+        erase(
+                WITH_PERSONAL_DATA,
+                Map.of("before", before),
+                orders -> {
+                    orders.forEach(LockedOrder::erasePersonalData);
+                    deleteNotesOf(orders);
+                });
+    }
+
+    private void eraseFreeText(String condition, Map<String, ?> parameters) {
+        erase(
+                WITH_REASONS + condition,
+                parameters,
+                orders -> orders.forEach(LockedOrder::eraseReasons));
+        erase(WITH_NEEDLESS_NOTES + condition, parameters, this::deleteNotesOf);
+    }
+
+    private void deleteNotesOf(List<LockedOrder> orders) {
+        notes.deleteOf(orders.stream().map(it -> it.order().id()).collect(Collectors.toSet()));
+    }
+
+    /// @param query selects the orders from which `eraser` has yet to erase something
+    private void erase(
+            String query, Map<String, ?> parameters, Consumer<List<LockedOrder>> eraser) {
+        Set<OrderId> due;
+        do {
+            due = ids(jdbc.sql(query + " limit " + ERASE_BATCH_SIZE).params(parameters));
+            if (!due.isEmpty()) {
+                changeIfStillFormer(due, eraser);
+                log.atInfo()
+                        .addKeyValue("orders", due.size())
+                        .log("personal data of former customers deleted");
+            }
+        } while (due.size() == ERASE_BATCH_SIZE);
     }
 }

@@ -55,7 +55,9 @@ class GuestOrderController {
                     """
                     Moves the order to your account with its invoices, returns and refunds. Its
                     replacements and the orders in its box move too. The guest's session loses access.
-                    This endpoint is idempotent.
+                    Until the order ships, the guest can take it back by correcting the email address,
+                    unless you have paid for it or logged in from the guest's browser. This endpoint
+                    is idempotent.
                     """)
     @RolesAllowed("CUSTOMER")
     @CustomerAction
@@ -64,7 +66,7 @@ class GuestOrderController {
     OrderView claim(Caller caller, @PathVariable UUID id) {
         caller.requireConfirmedEmail();
         return guestOrders
-                .claim(caller.id(), new OrderId(id))
+                .claim(caller.id(), new OrderId(id), Caller.currentFormerGuest())
                 .map(OrderView::of)
                 .orElseThrow(() -> OrderProblem.notFound(id));
     }

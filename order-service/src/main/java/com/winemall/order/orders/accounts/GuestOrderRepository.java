@@ -21,10 +21,19 @@ class GuestOrderRepository {
         this.jdbc = jdbc;
     }
 
-    Set<OrderId> ownedBy(CustomerId guest) {
+    /// Returns the guest's orders, including those whose claim is not final.
+    Set<OrderId> placedBy(CustomerId guest) {
         return ids(
-                jdbc.sql("select id from customer_order where customer_id = ?")
-                        .param(guest.value()));
+                jdbc.sql(
+                                "select id from customer_order where customer_id = :guest or claimed_from = :guest")
+                        .param("guest", guest.value()));
+    }
+
+    Set<CustomerId> claimantsOf(CustomerId guest) {
+        return jdbc.sql("select customer_id from customer_order where claimed_from = ?")
+                .param(guest.value())
+                .query(RecordMapper.column(CustomerId.class))
+                .set();
     }
 
     /// Returns the newest orders of these guests that the account has not declined. An order that
@@ -60,6 +69,8 @@ class GuestOrderRepository {
                         """
                         select wanted.id from unnest(:ids::uuid[]) as wanted (id)
                         where exists (select from customer_order where customer_id = wanted.id)
+                           or exists (select from customer_order
+                                      where claimed_from = wanted.id and status in ('PREPARING', 'READY'))
                         """)
                 .param("ids", texts(among, id -> id))
                 .query(RecordMapper.column(UUID.class))

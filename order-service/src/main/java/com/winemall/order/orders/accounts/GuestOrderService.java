@@ -7,6 +7,7 @@ import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.PickupCodeGenerator;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.LockedOrder;
+import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.order.orders.queries.BuyerRepository;
 import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.shop.UserClient;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -61,18 +63,23 @@ class GuestOrderService {
 
     /// Transfers a guest's order to the account. Idempotent, and also possible after [#decline].
     ///
+    /// @param formerGuest the guest that the account's browser was before its login
     /// @return empty unless the order is the account's now
-    Optional<Order> claim(CustomerId account, OrderId id) {
-        guestOf(id, account).ifPresent(guest -> transfer(id, guest, account));
+    Optional<Order> claim(CustomerId account, OrderId id, @Nullable CustomerId formerGuest) {
+        guestOf(id, account).ifPresent(guest -> transfer(id, guest, account, formerGuest));
         return orders.find(id).filter(order -> order.customerId().equals(account));
     }
 
-    private void transfer(OrderId id, CustomerId guest, CustomerId account) {
-        Consumer<LockedOrder> claim =
-                it -> {
-                    if (it.order().id().equals(id)) {
-                        it.guest().claimFor(account);
-                    }
+    private void transfer(
+            OrderId id, CustomerId guest, CustomerId account, @Nullable CustomerId formerGuest) {
+        Consumer<OrderBatch> claim =
+                batch -> {
+                    batch.find(id)
+                            .filter(it -> isOwnedBy(it, guest))
+                            .ifPresent(it -> it.guest().claimFor(account));
+                    batch.all().stream()
+                            .filter(it -> isOwnedBy(it, account))
+                            .forEach(it -> it.guest().recogniseBrowser(formerGuest));
                 };
         transaction.executeWithoutResult(_ -> {
             buyers.lockSpending();
@@ -93,17 +100,31 @@ class GuestOrderService {
         return isOffered;
     }
 
-    /// Call it in the transaction of the event's poll.
+    /// Takes back what the wrong address's owner has claimed, and redirects the emails. Call it in
+    /// the transaction of the event's poll.
     void emailCorrected(UserEvent.GuestEmailCorrected correction) {
         boolean isBlocked = !blocks.blockedAmong(List.of(correction.mailboxHash())).isEmpty();
+        var guest = correction.customerId();
+        var claimants = guestOrders.claimantsOf(guest);
+        if (!claimants.isEmpty()) {
+            buyers.lockSpending();
+        }
         changeOrdersOf(
-                correction.customerId(),
-                it -> {
-                    it.guest().emailCorrected(correction.version(), PickupCodeGenerator.next());
-                    if (isBlocked) {
-                        it.holds().holdForBlockedMailbox();
+                guest,
+                batch -> {
+                    batch.all().forEach(it -> it.guest().takeBackFor(guest, correction.at()));
+                    for (var it : batch.all()) {
+                        if (isOwnedBy(it, guest)) {
+                            it.guest()
+                                    .emailCorrected(
+                                            correction.version(), PickupCodeGenerator.next());
+                            if (isBlocked) {
+                                it.holds().holdForBlockedMailbox();
+                            }
+                        }
                     }
                 });
+        claimants.forEach(buyers::updateSpendingOf);
     }
 
     /// Returns the order's customer if that is a guest with the account's confirmed address.
@@ -112,10 +133,13 @@ class GuestOrderService {
         return orders.find(id).map(Order::customerId).filter(guests::contains);
     }
 
-    /// Applies a rule to the orders that the guest still owns once they are locked. They are listed
-    /// again under the locks, because staff may have added a replacement meanwhile.
-    private void changeOrdersOf(CustomerId guest, Consumer<LockedOrder> rule) {
-        orderChanges.changeAllListed(
-                () -> guestOrders.ownedBy(guest), batch -> batch.all().forEach(rule));
+    /// The orders are listed again under the locks, because staff may have added a replacement
+    /// meanwhile.
+    private void changeOrdersOf(CustomerId guest, Consumer<OrderBatch> rules) {
+        orderChanges.changeAllListed(() -> guestOrders.placedBy(guest), rules);
+    }
+
+    private static boolean isOwnedBy(LockedOrder locked, CustomerId customer) {
+        return locked.order().customerId().equals(customer);
     }
 }

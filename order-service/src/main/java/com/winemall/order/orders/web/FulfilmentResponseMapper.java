@@ -37,6 +37,8 @@ public final class FulfilmentResponseMapper {
                                         "Its email address is that of a blocked customer. Clear or cancel it first";
                                 case WITHDRAWAL ->
                                         "Its customer has withdrawn. Refund the bottles, decline the return, or release the hold";
+                                case REDIRECTED ->
+                                        "The account that claimed it from a guest may not be its buyer. Clear or cancel it first";
                                 case POSTPONED ->
                                         "It must not ship before a later day. Wait for that day, or remove the date";
                                 case UNPAID ->

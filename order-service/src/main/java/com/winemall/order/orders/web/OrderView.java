@@ -75,7 +75,10 @@ import org.jspecify.annotations.Nullable;
 ///   placed with the unconfirmed address of a blocked customer. `IN_DOUBT`: flagged by
 ///   reconciliation or the audit. `SHORT`: its stock was sold at the point of sale. `UNPAID`: its
 ///   payment entry was voided. `WITHDRAWAL`: its customer withdrew before it left the shop.
-///   `POSTPONED`: it must not ship before `postponedUntil`
+///   `REDIRECTED`: claimed from a guest by an account that may not be its buyer. `POSTPONED`: it
+///   must not ship before `postponedUntil`
+/// @param guestFulfilment the pick-up or delivery choice of the guest who placed the order; staff
+///   only, and present only with the hold `REDIRECTED`
 /// @param postponedUntil the start of the first day on which the order may ship; absent once that
 ///   day has come
 /// @param addressChangedAt when the address or delivery instructions last changed after payment
@@ -128,6 +131,7 @@ public record OrderView(
         @Nullable AgreedConditions conditions,
         @Nullable String placedBy,
         @Nullable FulfilmentHold hold,
+        @Nullable Fulfilment guestFulfilment,
         @Nullable Instant postponedUntil,
         @Nullable Instant addressChangedAt,
         @Nullable Instant sentToCellarAt,
@@ -206,6 +210,9 @@ public record OrderView(
                 order.state().conditions() != null ? AgreedConditions.of(order.conditions()) : null,
                 placedBy == null ? null : placedBy.name(),
                 forStaff || order.hold() != FulfilmentHold.BLOCKED_MAILBOX ? order.hold() : null,
+                forStaff && order.hold() == FulfilmentHold.REDIRECTED
+                        ? order.placement().claimedFulfilment()
+                        : null,
                 order.status().isEnded() ? null : order.holds().postponedUntil(),
                 order.handover().addressChangedAt(),
                 order.handover().inCellarSince(),

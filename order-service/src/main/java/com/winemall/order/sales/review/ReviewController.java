@@ -111,8 +111,8 @@ class ReviewController {
             summary = "Approve an order held for review",
             description =
                     """
-                    Releases the order's `hold` if it is `REVIEW`, `BLOCKED_MAILBOX` or `WITHDRAWAL`.
-                    Other holds remain, and the next one becomes the order's `hold`. The order is
+                    Releases the order's `hold` if it is `REVIEW`, `BLOCKED_MAILBOX`, `WITHDRAWAL` or
+                    `REDIRECTED`. Other holds remain, and the next one becomes the order's `hold`. The order is
                     checked again only if its address or phone number changes. Staff cannot approve
                     their own orders.
                     """)

@@ -101,6 +101,7 @@ class TodayIT {
             case IN_DOUBT -> "in_doubt = true";
             case SHORT -> "is_short = true";
             case WITHDRAWAL -> "held_for_withdrawal = true";
+            case REDIRECTED -> "held_for_redirection = true";
             case UNPAID -> "money_balance = -1";
             case POSTPONED -> "postponed_until = now() + interval '1 day'";
         };

@@ -126,7 +126,7 @@ class CustomerDeletedIT {
     }
 
     @Test
-    void the_words_that_staff_typed_for_a_refund_are_erased_with_the_address() {
+    void the_words_that_staff_typed_for_a_refund_are_erased_with_the_account() {
         var order = shop.delivered();
         shop.admin
                 .post(
@@ -135,22 +135,51 @@ class CustomerDeletedIT {
                         "{\"reason\":\"Kim called\",\"message\":\"Dear Kim\",\"amount\":1000,\"restock\":false}")
                 .expect(201);
         shop.awaitRefunds(order, "REFUNDED");
-        jdbc.sql("insert into former_customer (customer_id, deleted_at) values (?, ?)")
-                .params(shop.customer.id().value(), utc(TestClock.now()))
-                .update();
         var refunds = "/api/orders/" + order + "/refunds";
         customers.deletePersonalData();
         assertThat(shop.admin.get(refunds).body().toString()).contains("Kim called", "Dear Kim");
 
-        jdbc.sql(
-                        "update customer_order set updated_at = updated_at - interval '5 years 2 days' where id = ?")
-                .param(order.value())
+        deleteAccount();
+
+        await().untilAsserted(() ->
+                assertThat(shop.admin.get(refunds).body().toString())
+                        .contains("1000")
+                        .doesNotContain("Kim"));
+
+        assertThat(
+                        shop.visitor
+                                .asService()
+                                .post(
+                                        "/lookups/deleted-customers",
+                                        "[\"%s\",\"%s\"]"
+                                                .formatted(shop.customer.id(), shop.admin.id()))
+                                .content())
+                .isEqualTo("[\"" + shop.customer.id() + "\"]");
+    }
+
+    @Test
+    void a_note_stays_until_the_order_has_left_and_a_later_reason_is_erased_too() {
+        var delivered = shop.delivered();
+        var open = shop.paid();
+        for (var order : List.of(delivered, open)) {
+            shop.admin.post(order, "notes", "{\"text\":\"Kim called\"}").expect(201);
+        }
+        jdbc.sql("insert into former_customer (customer_id, deleted_at) values (?, ?)")
+                .params(shop.customer.id().value(), utc(TestClock.now()))
                 .update();
         customers.deletePersonalData();
+        assertThat(notesOn(delivered)).doesNotContain("Kim");
+        assertThat(notesOn(open)).contains("Kim called");
 
-        assertThat(shop.admin.get(refunds).body().toString())
-                .contains("1000")
-                .doesNotContain("Kim");
+        shop.admin.post(
+                open, "cancellation", "{\"reason\":\"Kim moved\",\"message\":\"Dear Kim\"}");
+        assertThat(shop.admin.get("/api/orders/" + open).content())
+                .contains("Kim moved", "Dear Kim");
+        customers.deletePersonalData();
+
+        assertThat(shop.admin.get("/api/orders/" + open).content())
+                .doesNotContain("Kim moved", "Dear Kim");
+        assertThat(notesOn(open)).doesNotContain("Kim");
     }
 
     @Test

@@ -13,6 +13,7 @@ import com.winemall.shop.Order;
 import com.winemall.shop.Shopper;
 import com.winemall.shop.Stock;
 import com.winemall.shop.Wine;
+import java.net.CookieManager;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.JsonNode;
 
 @DisplayName("Guests")
 @Tag("slow")
@@ -118,6 +120,57 @@ class GuestsIT extends Journey {
                                                 .body()
                                                 .findValuesAsString("kind"))
                                 .contains("ORDER_PAID", "ORDER_REFUNDED"));
+    }
+
+    @Test
+    void a_guest_who_mistyped_a_members_address_takes_the_redirected_order_back() {
+        merchant.issueInvoices();
+        var typo = name + "@gmial.test";
+        var member = shop.signUpWithLink(typo);
+        var guest = guest(typo);
+        var order = guest.order(wine, 100, DELIVERY).pay();
+        var invoice = "/api/invoices/" + order.awaitInvoices(1).at("/0/id").asString();
+        guest.awaitEmails("ORDER_PAID");
+        claim(member, order).expect(200);
+        member.awaitEmails("BECAME_VIP");
+
+        var redirected = redirect(member, order);
+
+        assertThat(redirected.get("hold").asString()).isEqualTo("REDIRECTED");
+        assertThat(merchant.read(order.path()).at("/guestFulfilment/address/line1").asString())
+                .isEqualTo("7 Vine Road");
+
+        guest.login()
+                .put("/api/users/" + guest.id() + "/guest-email", Map.of("email", email))
+                .expect(200);
+
+        for (var path : List.of(order.path(), order.path() + "/timeline", invoice)) {
+            eventually().until(() -> member.login().get(path).status() == 404);
+            eventually().until(() -> guest.login().get(path).status() == 200);
+        }
+        assertThat(order.read().has("hold")).isFalse();
+        assertThat(order.read().at("/fulfilment/address/line1").asString())
+                .isEqualTo("7 Vine Road");
+        claim(member, order).expect(404);
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(shop.mailbox().to(email))
+                                .anyMatch(it -> it.subject().contains("confirm")));
+        eventually()
+                .until(
+                        () -> member.login().get("/api/users/me").body().get("grade").asString(),
+                        "STANDARD"::equals);
+        claim(shop.signUpWithLink(email), order).expect(200);
+    }
+
+    @Test
+    void an_owner_who_logs_in_from_the_paying_browser_changes_the_address_without_staff() {
+        var browser = new CookieManager();
+        var order = shop.guest(email, network, browser).order(wine, 1, DELIVERY).pay();
+        var owner = shop.signUpWithLink(email, browser);
+        claim(owner, order).expect(200);
+
+        assertThat(redirect(owner, order).has("hold")).isFalse();
     }
 
     @Test
@@ -515,6 +568,23 @@ class GuestsIT extends Journey {
     private String tryToOrder(Shopper shopper, int bottles, Map<String, ?> more) {
         var response = shopper.tryToOrder(wine, bottles, more, UUID.randomUUID().toString());
         return response.body().get(response.status() == 202 ? "status" : "code").asString();
+    }
+
+    private static JsonNode redirect(Shopper account, Order order) {
+        var elsewhere =
+                Map.of(
+                        "recipient",
+                        "Member",
+                        "phone",
+                        "010-1111-1111",
+                        "postalCode",
+                        "04524",
+                        "line1",
+                        "9 Other Street");
+        return account.login()
+                .put(order.path() + "/address", Map.of("address", elsewhere))
+                .expect(200)
+                .body();
     }
 
     private static MallResponse claim(Shopper account, Order order) {

@@ -30,6 +30,11 @@ public enum FulfilmentHold {
     /// request is open, or when staff release it. The holds above take precedence.
     WITHDRAWAL,
 
+    /// An account has claimed a guest's order and may not be its buyer: it has changed the address
+    /// from another browser, or the guest could not take the order back. Staff either clear the
+    /// order or cancel it. The holds above take precedence.
+    REDIRECTED,
+
     /// Staff have voided an entry of money that had paid the order. The hold ends when the missing
     /// money is recorded. The holds above take precedence.
     UNPAID,

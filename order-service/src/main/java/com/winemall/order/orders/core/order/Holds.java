@@ -19,6 +19,7 @@ public record Holds(
         boolean inDoubt,
         boolean isShort,
         boolean heldForWithdrawal,
+        boolean heldForRedirection,
         @Nullable Instant postponedUntil)
         implements HoldsBuilder.With {
 
@@ -38,6 +39,9 @@ public record Holds(
         }
         if (heldForWithdrawal && status.isInShop()) {
             return FulfilmentHold.WITHDRAWAL;
+        }
+        if (heldForRedirection && status == OrderStatus.PREPARING) {
+            return FulfilmentHold.REDIRECTED;
         }
         if (isMoneyMissing) {
             return FulfilmentHold.UNPAID;

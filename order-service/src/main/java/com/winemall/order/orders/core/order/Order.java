@@ -307,16 +307,46 @@ public final class Order {
     /// Gives a guest's order to the account that has claimed it.
     @Internal
     public void transferTo(CustomerId account) {
-        var claimed = placement().withCustomerId(account).withClaimedAt(revision.now());
-        revision.edit(it -> it.withPlacement(claimed));
+        changeOwner(account, customerId(), fulfilment());
+    }
+
+    /// Gives a claimed order back to its guest.
+    @Internal
+    public void takeBack() {
+        changeOwner(Objects.requireNonNull(placement().claimedFrom()), null, null);
+    }
+
+    private void changeOwner(
+            CustomerId owner, @Nullable CustomerId guest, @Nullable Fulfilment ofGuest) {
+        var next =
+                placement()
+                        .with()
+                        .customerId(owner)
+                        .claimedAt(revision.now())
+                        .claimedFrom(guest)
+                        .claimedFulfilment(ofGuest)
+                        .build();
+        revision.edit(it -> it.withPlacement(next));
+    }
+
+    /// Ends the guest's right to take the order back.
+    @Internal
+    public void finaliseClaim() {
+        var next = placement().withClaimedFrom(null).withClaimedFulfilment(null);
+        revision.edit(Change.INTERNAL, it -> it.withPlacement(next));
     }
 
     @Internal
-    public void erasePersonalData() {
+    public void eraseCancellationTexts() {
         var previous = progress().cancellation();
         var cancellation = previous == null ? null : new Cancellation(previous.reason(), null);
-        var handover = handover().withErasedCountry(handover().country()).withFulfilment(null);
         changeProgress(Change.INTERNAL, it -> it.withCancellation(cancellation));
+    }
+
+    @Internal
+    public void eraseAddresses() {
+        var handover = handover().withErasedCountry(handover().country()).withFulfilment(null);
+        finaliseClaim();
         changeCheckout(it -> it.withGiftMessage(null));
         revision.edit(Change.INTERNAL, it -> it.withHandover(handover));
     }

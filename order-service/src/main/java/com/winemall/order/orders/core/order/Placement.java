@@ -5,6 +5,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.Order.Cancellation;
 import com.winemall.order.orders.core.pricing.LineItem;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -17,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 /// @param waitUntil the backorder's expiry time
 /// @param replaces the order whose bottles this one replaces at no charge
 /// @param reinstates the lapsed order whose late money this one got. See `ReinstatementRules`
-/// @param claimedAt when an account claimed the order from a guest
+/// @param claimedAt when an account claimed the order from a guest, or the guest took it back
+/// @param claimedFrom the guest who can take the order back; null once the claim is final. See
+///   `GuestRules`
+/// @param claimedFulfilment where that guest wanted the order to go
 /// @param requestedBoxId the box that the order joins once it is priced. See `BoxRules`
 @RecordBuilder
 public record Placement(
@@ -29,6 +33,8 @@ public record Placement(
         @Nullable OrderId replaces,
         @Nullable OrderId reinstates,
         @Nullable Instant claimedAt,
+        @Nullable CustomerId claimedFrom,
+        @Nullable Fulfilment claimedFulfilment,
         @Nullable OrderId requestedBoxId)
         implements PlacementBuilder.With {
 

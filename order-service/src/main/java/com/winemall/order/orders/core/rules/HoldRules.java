@@ -38,6 +38,7 @@ public record HoldRules(Order order, OrderBatch batch) {
             case BLOCKED_MAILBOX ->
                     change(() -> order.changeHolds(it -> it.withHeldForBlockedMailbox(false)));
             case WITHDRAWAL -> setHeldForWithdrawal(false);
+            case REDIRECTED -> setHeldForRedirection(false);
             case null, default -> {}
         }
         return new Outcome.Done(order);
@@ -62,6 +63,13 @@ public record HoldRules(Order order, OrderBatch batch) {
     void setHeldForWithdrawal(boolean isHeld) {
         if (order.holds().heldForWithdrawal() != isHeld) {
             change(() -> order.changeHolds(it -> it.withHeldForWithdrawal(isHeld)));
+        }
+    }
+
+    /// Starts or ends the hold [FulfilmentHold#REDIRECTED].
+    void setHeldForRedirection(boolean isHeld) {
+        if (order.holds().heldForRedirection() != isHeld) {
+            change(() -> order.changeHolds(it -> it.withHeldForRedirection(isHeld)));
         }
     }
 

@@ -117,10 +117,16 @@ public record LockedOrder(Order order, OrderBatch batch) {
         order.confirm(version, null);
     }
 
-    /// Erases a deleted account's personal data (GDPR): the address and all notes, including those
-    /// on adjustments and refunds.
+    /// Erases a deleted account's personal data (GDPR): the address, the gift message and the
+    /// [reasons][#eraseReasons].
     public void erasePersonalData() {
-        order.erasePersonalData();
+        order.eraseAddresses();
+        eraseReasons();
+    }
+
+    /// Erases the free text about the order's cancellation, adjustments and refunds.
+    public void eraseReasons() {
+        order.eraseCancellationTexts();
         adjustments().eraseNotes();
         refunds().eraseNotes();
     }

@@ -132,6 +132,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
             @Nullable Fulfilment requested,
             @Nullable String termsVersion,
             @Nullable Integer confirmedAge) {
+        new GuestRules(order, batch).ownerPays();
         if (requested != null) {
             new FulfilmentRules(order, batch).choose(requested);
         }
@@ -151,7 +152,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
             lostTime().turnedAway();
             return Optional.empty();
         }
-        return Optional.of(startAttempt(token));
+        return Optional.of(startByOwner(token));
     }
 
     /// Like [#start(PaymentToken)], but changes nothing if [#totalIncreaseRejection] rejects it.
@@ -184,6 +185,11 @@ public record PaymentRules(Order order, OrderBatch batch) {
 
     void confirmOffline() {
         applyAuthorization(order.total(), null, true);
+    }
+
+    private Payment startByOwner(PaymentToken token) {
+        new GuestRules(order, batch).ownerPays();
+        return startAttempt(token);
     }
 
     private Payment startAttempt(PaymentToken token) {

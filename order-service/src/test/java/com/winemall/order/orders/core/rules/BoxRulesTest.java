@@ -5,6 +5,7 @@ import static com.winemall.order.orders.core.StoredOrder.PARCEL;
 import static com.winemall.order.orders.core.StoredOrder.TO_ADDRESS;
 import static com.winemall.order.orders.core.StoredOrder.anOrder;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
@@ -69,6 +70,40 @@ class BoxRulesTest {
         does(first, BoxRules::undoDelivery);
         does(second, BoxRules::undoShipment);
         assertThat(all()).map(it -> it.order.status()).containsOnly(OrderStatus.PREPARING);
+    }
+
+    @Test
+    void a_claimed_box_is_held_and_taken_back_as_a_whole() {
+        add(second, first);
+        second.paid();
+        var member = new CustomerId(new UUID(0, 77));
+        first.then(it -> it.guest().claimFor(member));
+
+        second.then(it -> {
+            it.box().changeAddress(TO_ADDRESS.withNote("Give it to Lee"), false);
+            it.guest().reviewRedirection(null);
+        });
+        assertThat(List.of(first, second))
+                .map(it -> it.order.hold())
+                .containsOnly(FulfilmentHold.REDIRECTED);
+        first.then(it -> it.guest().takeBackFor(StoredOrder.CUSTOMER, StoredOrder.day(1)));
+
+        assertThat(List.of(first, second))
+                .map(it -> tuple(it.order.customerId(), it.order.fulfilment(), it.order.hold()))
+                .containsOnly(tuple(StoredOrder.CUSTOMER, TO_ADDRESS, null));
+    }
+
+    @Test
+    void
+            a_claimed_order_to_which_the_account_has_added_its_own_waits_for_staff_instead_of_going_back() {
+        var member = new CustomerId(new UUID(0, 77));
+        first.then(it -> it.guest().claimFor(member));
+        add(another(13, member), first);
+
+        first.then(it -> it.guest().takeBackFor(StoredOrder.CUSTOMER, StoredOrder.day(1)));
+
+        assertThat(first.order.customerId()).isEqualTo(member);
+        assertThat(first.order.hold()).isEqualTo(FulfilmentHold.REDIRECTED);
     }
 
     @Test
