@@ -2,7 +2,7 @@
 asyncapi: "3.0.0"
 info:
   title: WineMall
-  version: "2.2.0-SNAPSHOT"
+  version: "2.1.0"
   description: |
     All Kafka messages of WineMall.
 
@@ -992,7 +992,7 @@ components:
                       quantity: 2
     OrderClaimed:
       name: OrderClaimed
-      description: The owner of a guest's email address added the guest's order to their account. This happens to an order at most once.
+      description: "The owner of a guest's email address added the guest's order to their account, or the guest took it back."
       headers:
         type: object
         properties:
@@ -1018,7 +1018,7 @@ components:
             title: CustomerId
             allOf:
               - $ref: "#/components/schemas/CustomerId"
-            description: The account that owns the order from now on.
+            description: The customer who owns the order from now on.
           claimedAt:
             type: string
             format: date-time
@@ -4418,7 +4418,11 @@ components:
             title: NewBankAccount
             allOf:
               - $ref: "#/components/schemas/NewBankAccount"
-            description: The new bank account; present only in the first message about the change that has saved it.
+            description: The new bank account; present only in the first message about the change that has saved or confirmed it.
+          bankAccountSuspendedAt:
+            type: string
+            format: date-time
+            description: When a data loss suspended the bank account; present only in the first message about that.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -7426,7 +7430,7 @@ components:
               guest: true
     GuestEmailCorrected:
       name: GuestEmailCorrected
-      description: A guest or staff corrected the guest's email address. The `CustomerChanged` with the same version has the new address.
+      description: "A guest or staff corrected the guest's email address, or an unconfirmed account confirmed another one. The `CustomerChanged` with the same version has the new address."
       headers:
         type: object
         properties:
@@ -8937,7 +8941,9 @@ components:
         - WEBHOOK_ADDED
         - WEBHOOK_CHANGED
         - WEBHOOK_SECRET_REPLACED
+        - WEBHOOKS_SUSPENDED
         - BANK_ACCOUNT_CHANGED
+        - BANK_ACCOUNT_SUSPENDED
       description: A security-sensitive change to shop access or payouts. All administrators are notified.
     Shortage:
       title: Shortage

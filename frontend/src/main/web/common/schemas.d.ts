@@ -1118,6 +1118,9 @@ export interface paths {
         put: operations["webhookEndpointChange"];
         delete: operations["webhookEndpointDelete"];
     };
+    "/api/webhooks/{id}/confirmation": {
+        post: operations["webhookEndpointConfirm"];
+    };
     "/api/webhooks/{id}/deliveries": {
         get: operations["webhookEndpointDeliveries"];
     };
@@ -3250,7 +3253,8 @@ export interface components {
             fulfilment?: components["schemas"]["Fulfilment"];
             giftMessage?: string;
             graceEndsAt?: string;
-            hold?: "TEST_PAYMENT" | "DISPUTE" | "CHARGEBACK" | "REVIEW" | "BLOCKED_MAILBOX" | "IN_DOUBT" | "SHORT" | "WITHDRAWAL" | "UNPAID" | "POSTPONED";
+            guestFulfilment?: components["schemas"]["Fulfilment"];
+            hold?: "TEST_PAYMENT" | "DISPUTE" | "CHARGEBACK" | "REVIEW" | "BLOCKED_MAILBOX" | "IN_DOUBT" | "SHORT" | "WITHDRAWAL" | "REDIRECTED" | "UNPAID" | "POSTPONED";
             id: string;
             keptForBox?: number;
             lines: components["schemas"]["LineView"][];
@@ -3602,6 +3606,7 @@ export interface components {
         };
         PaymentMethods: {
             account?: components["schemas"]["BankAccount"];
+            accountSuspended?: boolean;
             atPickupWithin: string;
             offered: components["schemas"]["OfferedMethod"][];
             onlineMethods: ("CARD" | "PAYPAL" | "KLARNA" | "IDEAL" | "BANCONTACT" | "EPS" | "TWINT")[];
@@ -3609,6 +3614,7 @@ export interface components {
         };
         PaymentMethodsForm: {
             account?: components["schemas"]["BankAccountForm"];
+            accountSuspended?: boolean;
             atPickupWithin: string;
             offered: components["schemas"]["PaymentMethodForm"][];
             onlineMethods?: string[];
@@ -4877,6 +4883,7 @@ export interface components {
             pausedUntil?: string;
             pending: number;
             previousSecretUntil?: string;
+            suspended: boolean;
             topics: ("ORDERS" | "PAYMENTS" | "REFUNDS" | "STOCK" | "SALES" | "CUSTOMERS" | "INVOICES")[];
             url: string;
         };
@@ -11872,6 +11879,21 @@ export interface operations {
         };
         responses: {
             204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    webhookEndpointConfirm: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["WebhookEndpoint"];
+                };
             };
             default: components["responses"]["Problem"];
         };

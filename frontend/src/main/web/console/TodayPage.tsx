@@ -147,6 +147,7 @@ function ToDecide({ sales }: { sales: Sale[] | undefined }) {
     pollInterval,
   );
   const webhooks = useLoaded(may("integrations") ? "/api/webhooks" : undefined, pollInterval);
+  const settings = useLoaded(may("orderSettings") ? "/api/settings" : undefined);
   const payments = usePaymentIssues();
 
   const items = [...useMoneyTasks(), ...useInvoiceTasks()];
@@ -183,13 +184,16 @@ function ToDecide({ sales }: { sales: Sale[] | undefined }) {
     if (wines.some((it) => it.status === "KEPT")) items.push([href, words.kept({ name })]);
   }
   count(emails, `${paths.emails}?status=FAILED`, text.emailsFailed);
-  for (const { id, name, active, needsAttention } of webhooks.data ?? []) {
+  for (const { id, name, active, suspended, needsAttention } of webhooks.data ?? []) {
     if (!needsAttention) continue;
+    const failure = active ? words.webhookFailing : words.webhookOff;
     items.push([
       `/console/webhooks/${id}`,
-      (active ? words.webhookFailing : words.webhookOff)({ name }),
+      (suspended ? words.webhookSuspended : failure)({ name }),
     ]);
   }
+  if (settings.data?.settings.paymentMethods.accountSuspended)
+    items.push([paths.orderSettings, words.accountSuspended]);
 
   const isUnavailable = [
     withdrawals,

@@ -53,7 +53,8 @@ export const WebhookFields = ({ of }: { of?: Webhook }) => (
   </>
 );
 
-export function WebhookState({ of: { active, lastResult } }: { of: Webhook }) {
+export function WebhookState({ of: { active, suspended, lastResult } }: { of: Webhook }) {
+  if (suspended) return <span class="badge danger">{words.suspended}</span>;
   if (!active) return <span class="badge ended">{words.off}</span>;
   return lastResult && lastResult !== "ACCEPTED" ? (
     <span class="badge danger">{words.failing}</span>

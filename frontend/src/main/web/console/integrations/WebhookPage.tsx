@@ -31,6 +31,7 @@ export function WebhookPage({ id }: { id: string }) {
   const [lastTest, setLastTest] = useState("");
   if (!webhook) return <Board title={problem ? words.unknown : words.title} />;
 
+  const isSending = webhook.active && !webhook.suspended;
   const test = async () => {
     const sent = await call("POST", apiPath("/api/webhooks/{id}/tests", { id }));
     clearCache();
@@ -46,7 +47,20 @@ export function WebhookPage({ id }: { id: string }) {
       aside={<WebhookState of={webhook} />}
       action={
         <>
-          {webhook.active && (
+          {webhook.suspended && (
+            <Action
+              isMain
+              title={words.confirm}
+              button={words.confirm}
+              successMessage={text.saved}
+              action={() =>
+                call("POST", apiPath("/api/webhooks/{id}/confirmation", { id })).then(reload)
+              }
+            >
+              <p>{words.confirmDetail({ url: webhook.url })}</p>
+            </Action>
+          )}
+          {isSending && (
             <Action
               isMain
               title={words.test}
@@ -58,7 +72,7 @@ export function WebhookPage({ id }: { id: string }) {
             </Action>
           )}
           <MoreActions>
-            {webhook.active && (
+            {isSending && (
               <Action
                 title={words.sendMissing}
                 button={words.sendNow}

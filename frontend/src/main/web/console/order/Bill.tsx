@@ -119,7 +119,8 @@ const Total = ({ order, isReduced }: { order: Order; isReduced: boolean }) => (
 function Payment({ of: order }: { of: Order }) {
   const { status, paymentDueAt, hold, offlinePayment } = order;
   if (hasEnded(order)) return null;
-  if (isHeld(order) && hold !== "REVIEW" && hold !== "BLOCKED_MAILBOX") return null;
+  if (isHeld(order) && hold !== "REVIEW" && hold !== "BLOCKED_MAILBOX" && hold !== "REDIRECTED")
+    return null;
   if (!isUnpaid(order) && !offlinePayment?.missing)
     return <span class="badge success">{text.isPaid}</span>;
   return (

@@ -1,5 +1,6 @@
 import { Fragment, type ComponentChildren } from "preact";
 import type { Order, OrderStatus, Shipment, Withdrawal } from "../../common/api";
+import { placeIn, recipientOf } from "../../common/address";
 import { apiPath } from "../../common/apiPath";
 import { ChangeAddress, hasOpenAddress } from "../../common/ChangeAddress";
 import { Field, type Fields } from "../../common/Field";
@@ -60,6 +61,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
     await call("DELETE", apiPath(`/api/orders/{id}/${step}`, { id: order.id }));
     await reload();
   };
+  const guestAddress = order.guestFulfilment?.address;
   const releaseHold = () =>
     call("POST", apiPath("/api/orders/{id}/clearance", { id: order.id })).then(reload);
   const giveMoreTime = async ({ until }: Record<string, string>) => {
@@ -160,7 +162,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
   return (
     <>
       {main && <Fragment key={main}>{steps[main]}</Fragment>}
-      {order.hold === "BLOCKED_MAILBOX" &&
+      {(order.hold === "BLOCKED_MAILBOX" || order.hold === "REDIRECTED") &&
         !hasEnded(order) &&
         mayCall("POST /api/orders/{id}/clearance") && (
           <Action
@@ -170,7 +172,16 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
             button={text.releaseHold}
             action={releaseHold}
           >
-            <p>{text.releaseHoldDetail}</p>
+            <p>
+              {order.hold === "REDIRECTED" ? text.releaseRedirectedDetail : text.releaseHoldDetail}
+            </p>
+            {guestAddress && (
+              <p>
+                {text.guestAddress({
+                  address: `${recipientOf(guestAddress)}, ${placeIn(guestAddress)}`,
+                })}
+              </p>
+            )}
           </Action>
         )}
       <MoreActions>

@@ -123,6 +123,7 @@ export function shopMethodsOf(fields: Fields, before: Api["PaymentMethods"]) {
     atPickupWithin: before.atPickupWithin,
     transferWithin: before.transferWithin,
     ...(bank && { account: { bank, number, holder } }),
+    ...("confirmAccount" in fields && { accountSuspended: false }),
   };
 }
 
@@ -151,11 +152,20 @@ export function ShopMethodFields({ of: { paymentMethods, pickup } }: { of: Api["
       {has("AT_PICKUP") && !pickup.offered && <p class="notice warning">{words.needsPickup}</p>}
       {has("AT_PICKUP") && time("atPickupWithin")}
       {has("TRANSFER") && time("transferWithin")}
-      {has("TRANSFER") && (
+      {(has("TRANSFER") || paymentMethods.accountSuspended) && (
         <>
           <Field {...account("bank")} {...(shop.currency === "EUR" && { hint: words.bicHint })} />
           <CheckedField {...account("number")} path="account.number" advice={words.invalidIban} />
           <Field {...account("holder")} />
+        </>
+      )}
+      {paymentMethods.accountSuspended && (
+        <>
+          <p class="notice warning">{words.accountSuspended}</p>
+          <label class="check">
+            <input type="checkbox" name="confirmAccount" />
+            <span>{words.confirmAccount}</span>
+          </label>
         </>
       )}
       {(has("AT_PICKUP") || has("TRANSFER")) && <p class="soft">{words.duties}</p>}

@@ -13,6 +13,7 @@ import { useAction } from "../../common/useAction";
 import { useLoaded, type Loaded } from "../../common/useLoaded";
 import { user } from "../../common/user";
 import { loginTexts, orderTexts } from "../../messages/later";
+import { CorrectEmail } from "../account/Guest";
 import { LoginLinkForm } from "../account/LoginLink";
 import { Unloaded } from "../Unloaded";
 
@@ -38,7 +39,7 @@ export function GuestOrders({ onClaimed }: { onClaimed: () => Promise<void> }) {
 
 /**
  * The page of an order that the user cannot open. If it is a guest's, the owner of its address logs
- * in with a link, and can then claim it.
+ * in with a link, and can then claim it. A guest who has lost it to a claim corrects the address.
  */
 export function InaccessibleOrder({ id, loaded }: { id: string; loaded: Loaded<Order> }) {
   const current = user.use();
@@ -61,6 +62,12 @@ export function InaccessibleOrder({ id, loaded }: { id: string; loaded: Loaded<O
         <>
           <LoginLinkForm then={then} email={current?.guest ? current.email : undefined} />
           <a href={`/login?${new URLSearchParams({ then })}`}>{loginTexts.link.otherWay}</a>
+          {current?.guest && (
+            <>
+              <p>{text.takeBack({ email: current.email })}</p>
+              <CorrectEmail of={current} />
+            </>
+          )}
         </>
       )}
     </Page>

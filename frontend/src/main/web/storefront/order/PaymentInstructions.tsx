@@ -49,6 +49,9 @@ export function PaymentInstructions({ order, reload, problem }: Props) {
     <StatusPanel title={isTransfer ? text.transferTitle : text.pickupTitle}>
       {!isTransfer && <p class="number">{order.pickupCode}</p>}
       <p>{isTransfer ? text.transferDetail : text.pickupDetail}</p>
+      {isTransfer && offer.data && !account && (
+        <p class="notice warning">{text.accountSuspended}</p>
+      )}
       {received > 0 && <p class="notice">{text.partlyPaid({ amount: money(received) })}</p>}
       <dl class="facts">
         <Fact name={text.amount} value={money(missing)} />

@@ -156,7 +156,12 @@ public final class MallClient {
     /// @param path a path below `/api/session`
     /// @return the access token from the session's cookie
     public String openSession(String path, Object body) {
-        var cookies = new CookieManager();
+        return openSession(new CookieManager(), path, body);
+    }
+
+    /// Like [#openSession(String, Object)], in a browser that has these cookies and keeps the new
+    /// ones.
+    public String openSession(CookieManager cookies, String path, Object body) {
         try (var browser = builder().cookieHandler(cookies).build()) {
             new MallClient(gateway, browser, attemptsMax)
                     .post(path, null, body, Map.of("Sec-Fetch-Site", "same-origin"))
