@@ -2,7 +2,7 @@
 asyncapi: "3.0.0"
 info:
   title: WineMall
-  version: "2.1.0"
+  version: "2.2.0-SNAPSHOT"
   description: |
     All Kafka messages of WineMall.
 
@@ -4447,6 +4447,12 @@ components:
               holder: Cave
               savedBy: Kim
               at: "2026-01-02T03:04:05.006007Z"
+        - name: suspendedAccount
+          payload:
+            shop: shop
+            version: 9
+            document: "{\"version\":9}"
+            bankAccountSuspendedAt: "2026-01-02T03:04:05.006007Z"
     OrderCompleted:
       name: OrderCompleted
       description: "Stock is reserved and the coupon redeemed: the customer can pay."
