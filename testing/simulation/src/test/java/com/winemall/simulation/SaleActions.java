@@ -43,7 +43,7 @@ final class SaleActions {
                     inSale("take a share", 4, SaleKind.ALLOCATION, SaleActions::takeShare),
                     inSale("request more", 1, SaleKind.ALLOCATION, SaleActions::request),
                     inSale("enter the ballot", 12, SaleKind.BALLOT, SaleActions::enterBallot),
-                    inSale("leave the ballot", 1, SaleKind.BALLOT, SaleActions::leaveBallot));
+                    inSale("leave the ballot", 3, SaleKind.BALLOT, SaleActions::leaveBallot));
 
     /// How long a sale lasts.
     static final Duration TIME_TO_DECIDE = Duration.ofDays(7);
