@@ -38,7 +38,7 @@ info:
     identifier: Apache-2.0
     name: Apache-2.0
   title: WineMall
-  version: 2.1.0
+  version: 2.2.0-SNAPSHOT
 servers:
 - description: Generated server url
   url: http://localhost:8080
@@ -1269,7 +1269,7 @@ paths:
   /api/auth/login-links:
     post:
       description: |-
-        Returns 202 for any address. Emails a single-use `/login-link?token=` link, valid for one day, unless the address has an account with a password, a login provider or a staff role. Such an account gets a password reset link.
+        Returns 202 for any address. Emails a single-use `/login-link?token=` link, valid for one day, unless the address has an account with a password, a login provider or a staff role. Such an account gets a password reset link. After 100 requests from a network in a day, an address without an account gets nothing.
 
         **Roles:** none; no authentication is required.
       operationId: sessionRequestLoginLink
@@ -1398,9 +1398,11 @@ paths:
   /api/auth/subscriptions:
     post:
       description: |-
-        Returns 202 for any address, and emails a single-use `/confirm?token=` link that is valid for one day. Nothing changes until it is confirmed. A mailbox gets at most five links per day, and its tagged addresses (`a+x@`) five more.
+        Returns 202 for any address, and emails a single-use `/confirm?token=` link that is valid for one day. Nothing changes until it is confirmed, and an opt-out or account deletion revokes it. A mailbox gets at most five links per day, and its tagged addresses (`a+x@`) five more. A network can request 20 links per day.
 
         **Roles:** none; no authentication is required.
+
+        **Problem codes:** 429 `SUBSCRIPTION_LIMIT_REACHED`.
       operationId: marketingRequestSubscription
       requestBody:
         content:
@@ -1417,6 +1419,8 @@ paths:
       summary: Request a mailing list subscription
       tags:
       - Marketing
+      x-problem-codes:
+      - 429 SUBSCRIPTION_LIMIT_REACHED
     put:
       description: |-
         Records marketing consent for the address, and does not log in. An address without an account gets an `unclaimed` one. An unconfirmed account that holds the address becomes a guest.
@@ -3292,7 +3296,7 @@ paths:
       - ADMIN
     get:
       description: |-
-        The limit applies across all unpaid orders; 0 means no limit. Orders placed or granted by staff can exceed it.
+        The limit applies across all unpaid orders and backorders; 0 means no limit. Well-stocked wine, and orders placed or granted by staff, can exceed it.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: customerFind
@@ -4067,7 +4071,7 @@ paths:
   /api/guest-orders/{id}/claim:
     post:
       description: |-
-        Moves the order to your account with its invoices, returns and refunds. Its replacements and the orders in its box move too. The guest's session loses access. This endpoint is idempotent.
+        Moves the order to your account with its invoices, returns and refunds. Its replacements and the orders in its box move too. The guest's session loses access. Until the order ships, the guest can take it back by correcting the email address, unless you have paid for it or logged in from the guest's browser. This endpoint is idempotent.
 
         **Roles:** `CUSTOMER`.
 
@@ -5561,7 +5565,7 @@ paths:
       description: |-
         Returns the new order and its `Location`. The order is `PENDING` while the saga processes it asynchronously. Send `Prefer: wait=5` to wait up to that many seconds for the outcome (maximum 30).
 
-        **Items.** An order has 1 to 20 lines of 1 to 999 units each. `whenOutOfStock: "BACKORDER"` allows a backorder, which is limited to one line and requires a confirmed email address. A backorder's coupon is validated immediately, and redeemed when the order is filled if it is still valid.
+        **Items.** An order has 1 to 100 lines of 1 to 999 units each. `whenOutOfStock: "BACKORDER"` allows a backorder, which is limited to one line and requires a confirmed email address. A backorder's coupon is validated immediately, and redeemed when the order is filled if it is still valid.
 
         **Fulfilment.** `fulfilment` is `{type:"PICKUP",storeId}` or `{type:"DELIVERY",address,note}`. If it is omitted, staff decide. The country defaults to the shop's. `postalCode` is validated and normalised, and is required unless `GET /api/addresses/rules` says otherwise. `phone` must be valid when dialled from the destination or the shop's country.
 
@@ -5570,7 +5574,7 @@ paths:
         **Age.** If `GET /api/shop` returns `ageToConfirm`, ask the buyer to confirm that age, and send it as `confirmedAge` (18 to 25) here or with the payment session. The field is optional, and the order keeps the first value.
 
         - `BACKORDER_LIMIT_REACHED` (with `max` and `backordered`): the customer would exceed the backorder limit for the wine, 12 bottles or cases by default.
-        - `UNPAID_LIMIT_REACHED` (with `unpaid` and `limit`): the customer would exceed the limit on unpaid bottles.
+        - `UNPAID_LIMIT_REACHED` (with `unpaid`, `limit` and `scarceProductIds`): the scarce wines of this order and the bottles in the customer's unpaid orders and backorders together exceed the limit. A wine is scarce if the customer would have more than half of its available stock unpaid.
         - `ORDERING_PAUSED` (with `until`): several of the customer's orders ended unpaid.
         - `NETWORK_LIMIT_REACHED`: the customer's email address is unconfirmed, and such customers at this IP address have too many unpaid or lapsed orders. Confirming the address lifts this limit.
         - `FULFILMENT_NOT_POSSIBLE`: the shop does not offer the fulfilment method.
@@ -5719,6 +5723,42 @@ paths:
       - SUPPORT
       - ACCOUNTING
       - ADMIN
+  /api/orders/limit-checks:
+    post:
+      description: |-
+        Takes the body of `POST /api/orders`, and returns the problem that a limit on unpaid orders or backorders would cause now, or else 204. It places and reserves nothing. An anonymous caller is checked as a new guest.
+
+        **Roles:** none; no authentication is required.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 409 `BACKORDER_LIMIT_REACHED`, `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `NETWORK_LIMIT_REACHED`, `ORDERING_PAUSED`, `SHOP_NOT_OPEN`, `UNPAID_LIMIT_REACHED`, `WINE_REQUIRED`.
+      operationId: orderCheckLimits
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewOrder"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      security:
+      - {}
+      - token: []
+      summary: Check an order against the limits
+      tags:
+      - Order
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 409 BACKORDER_LIMIT_REACHED
+      - 409 COUNTRY_NOT_SERVED
+      - 409 FULFILMENT_NOT_POSSIBLE
+      - 409 NETWORK_LIMIT_REACHED
+      - 409 ORDERING_PAUSED
+      - 409 SHOP_NOT_OPEN
+      - 409 UNPAID_LIMIT_REACHED
+      - 409 WINE_REQUIRED
   /api/orders/packing-list:
     post:
       description: |-
@@ -5958,6 +5998,8 @@ paths:
     put:
       description: |-
         The order's customer or staff can update the address while the order is `BACKORDERED`, `NOTPAYED` or `PREPARING`, until it is packed. The price never rises. For a paid order, the customer is notified by email, and a move to a cheaper zone refunds the difference. The customer gets `ORDER_PACKED` once the order has `sentToCellarAt`.
+
+        If the customer has claimed the order from a guest, and does not use the browser that placed it, the order gets the hold `REDIRECTED`.
 
         - `FULFILMENT_NOT_POSSIBLE`: the order is for pick-up.
         - `FULFILMENT_MISSING`: the customer has not chosen a fulfilment method. Staff can add an address once the order is paid.
@@ -6278,7 +6320,7 @@ paths:
   /api/orders/{id}/clearance:
     post:
       description: |-
-        Releases the order's `hold` if it is `REVIEW`, `BLOCKED_MAILBOX` or `WITHDRAWAL`. Other holds remain, and the next one becomes the order's `hold`. The order is checked again only if its address or phone number changes. Staff cannot approve their own orders.
+        Releases the order's `hold` if it is `REVIEW`, `BLOCKED_MAILBOX`, `WITHDRAWAL` or `REDIRECTED`. Other holds remain, and the next one becomes the order's `hold`. The order is checked again only if its address or phone number changes. Staff cannot approve their own orders.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
@@ -7022,7 +7064,7 @@ paths:
   /api/orders/{id}/payment-extensions:
     post:
       description: |-
-        Extends `paymentDueAt` on the caller's order by one payment window, even if the new deadline falls at night. Allowed ten times per order, and requires a confirmed email address. Fails with `OTHERS_WAITING` if the wine has backorders or the order belongs to a sale. Returns 503 if product-service does not respond within 5 s; the deadline is then extended when it does.
+        Extends `paymentDueAt` on the caller's order by one payment window, even if the new deadline falls at night. Allowed ten times per order, and requires a confirmed email address. Fails with `OTHERS_WAITING` if the wine has backorders or the order belongs to a sale.
 
         **Roles:** `CUSTOMER`.
 
@@ -7122,7 +7164,7 @@ paths:
       description: |-
         Returns the methods that the shop and the order's sale offer to the customer, with their payment windows. Using any other method fails with `PAYMENT_METHOD_NOT_OFFERED` and the allowed `methods`.
 
-        If bank transfer is offered or selected, the response includes the `account` and the `reference` to quote: an ISO 11649 creditor reference, or the order number for payments in won. While the order awaits a euro transfer to an IBAN, `qrCode` is an EPC QR code for the outstanding balance. Fetch it again whenever the order changes. An account outside the EEA has one only with its BIC.
+        If bank transfer is offered or selected, the response includes the `account` and the `reference` to quote: an ISO 11649 creditor reference, or the order number for payments in won. While the order awaits a euro transfer to an IBAN, `qrCode` is an EPC QR code for the outstanding balance. Fetch it again whenever the order changes. An account outside the EEA has one only with its BIC. These fields are absent while the account is suspended after a data loss.
 
         **Roles:** `CUSTOMER`.
 
@@ -16265,7 +16307,7 @@ paths:
   /api/users/confirmations:
     post:
       description: |-
-        Takes the token from the `/confirm?token=` link emailed after sign-up or an email change. Returns `LOGIN_REQUIRED` without the access token of the account that requested the link. Other unconfirmed accounts with the address become guests. Returns `EMAIL_TAKEN` if another account has confirmed the same mailbox (`a+x@` counts as `a@`). Until confirmation, sale entries, coupon claims and backorders are rejected with `EMAIL_NOT_CONFIRMED`.
+        Takes the token from the `/confirm?token=` link emailed after sign-up or an email change. Returns `LOGIN_REQUIRED` without the access token of the account that requested the link. Other unconfirmed accounts with the address become guests. If the address only subscribes to the mailing list, the account inherits its consent and groups. Returns `EMAIL_TAKEN` if another account has confirmed the same mailbox (`a+x@` counts as `a@`). Until confirmation, sale entries, coupon claims and backorders are rejected with `EMAIL_NOT_CONFIRMED`.
 
         **Roles:** none; no authentication is required.
 
@@ -17456,7 +17498,7 @@ paths:
   /api/users/{id}/guest-email:
     put:
       description: |-
-        Available to the guest, three times, and to `SUPPORT`. The new address applies to all of the guest's unclaimed orders: their confirmations and invoices are sent again, and their pick-up codes are replaced. Any address is accepted. Sending the current address changes nothing, so a retry is safe.
+        Available to the guest, three times, and to `SUPPORT`. The new address applies to all of the guest's orders: their confirmations and invoices are sent again, and their pick-up codes are replaced. An order that the old address's owner has claimed returns to the guest with its delivery address, unless it has shipped. Any address is accepted. Sending the current address changes nothing, so a retry is safe.
 
         **Roles:** `CUSTOMER`, `SUPPORT`, `ADMIN`.
 
@@ -17692,7 +17734,7 @@ paths:
   /api/webhooks:
     get:
       description: |-
-        `needsAttention` is true if an endpoint has been failing for two hours or was disabled by a 410 response.
+        `needsAttention` is true if an endpoint is suspended, has been failing for two hours or was disabled by a 410 response.
 
         **Roles:** `ADMIN`.
       operationId: webhookEndpointList
@@ -17781,7 +17823,7 @@ paths:
       - ADMIN
     get:
       description: |-
-        `needsAttention` is true if the endpoint has been failing for two hours or was disabled by a 410 response.
+        `needsAttention` is true if the endpoint is suspended, has been failing for two hours or was disabled by a 410 response.
 
         **Roles:** `ADMIN`.
 
@@ -17849,6 +17891,40 @@ paths:
       - 401 INSUFFICIENT_USER_AUTHENTICATION
       - 404 NOT_FOUND
       - 422 URL_NOT_ALLOWED
+      x-roles:
+      - ADMIN
+  /api/webhooks/{id}/confirmation:
+    post:
+      description: |-
+        A data loss suspends all endpoints, because it may have undone a deletion, a new URL or a rotation. Check the endpoint, and rotate its secret if in doubt. Its pending deliveries are then sent. Requires a login within the last five minutes (step-up authentication).
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 401 `INSUFFICIENT_USER_AUTHENTICATION`; 404 `NOT_FOUND`.
+      operationId: webhookEndpointConfirm
+      parameters:
+      - description: The webhook endpoint ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/WebhookEndpoint"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Confirm a suspended webhook endpoint
+      tags:
+      - WebhookEndpoint
+      x-problem-codes:
+      - 401 INSUFFICIENT_USER_AUTHENTICATION
+      - 404 NOT_FOUND
       x-roles:
       - ADMIN
   /api/webhooks/{id}/deliveries:
@@ -18076,7 +18152,7 @@ paths:
   /api/withdrawal-statements:
     get:
       description: |-
-        Lists the statements that await a decision by staff, oldest first.
+        Lists the statements that await a decision by staff, oldest first. Those with `bulk` come last.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: withdrawalStatementList
@@ -18137,11 +18213,9 @@ paths:
       description: |-
         Records a withdrawal from a whole order without a login, and acknowledges it by email. If the number and the address match a paid order, its returns start. Staff review all other statements. The response is the same in both cases.
 
-        A network can submit 20 statements a day.
+        A statement that repeats an open or accepted one is merged into it.
 
         **Roles:** none; no authentication is required.
-
-        **Problem codes:** 429 `TOO_MANY_REQUESTS`.
       operationId: withdrawalStatementSubmit
       requestBody:
         content:
@@ -18162,8 +18236,6 @@ paths:
       summary: Submit a withdrawal statement
       tags:
       - WithdrawalStatement
-      x-problem-codes:
-      - 429 TOO_MANY_REQUESTS
   /api/withdrawal-statements/{id}/acceptance:
     post:
       description: |-
@@ -20096,7 +20168,7 @@ components:
           description: The items to cancel; omit to cancel the whole order.
           items:
             $ref: "#/components/schemas/RequestedLine"
-          maxItems: 20
+          maxItems: 100
           minItems: 1
           x-nullable: true
         message:
@@ -21417,8 +21489,9 @@ components:
         bottlesMax:
           type: integer
           format: int32
-          description: The maximum number of bottles across a customer's unpaid orders;
-            0 for no limit.
+          description: "The maximum number of bottles across a customer's unpaid orders\
+            \ and backorders, beyond which the customer can order only well-stocked\
+            \ wine; 0 for no limit."
         lapsedOrdersMax:
           type: integer
           format: int32
@@ -24638,8 +24711,9 @@ components:
         bottlesMax:
           type: integer
           format: int32
-          description: The maximum number of bottles across a customer's unpaid orders;
-            0 for no limit.
+          description: "The maximum number of bottles across a customer's unpaid orders\
+            \ and backorders, beyond which the customer can order only well-stocked\
+            \ wine; 0 for no limit."
           maximum: 100000
           minimum: 0
         lapsedOrdersMax:
@@ -26132,7 +26206,7 @@ components:
           description: The line items.
           items:
             $ref: "#/components/schemas/Line"
-          maxItems: 20
+          maxItems: 100
           minItems: 1
         promoCode:
           type: string
@@ -26582,7 +26656,7 @@ components:
           description: The items to remove.
           items:
             $ref: "#/components/schemas/RequestedLine"
-          maxItems: 20
+          maxItems: 100
           minItems: 1
         separateFromWithdrawals:
           type: boolean
@@ -26621,7 +26695,7 @@ components:
           description: The items to refund; omit for an amount-only refund.
           items:
             $ref: "#/components/schemas/RequestedLine"
-          maxItems: 20
+          maxItems: 100
           minItems: 1
           x-nullable: true
         message:
@@ -26664,7 +26738,7 @@ components:
           description: The items to replace.
           items:
             $ref: "#/components/schemas/RequestedLine"
-          maxItems: 20
+          maxItems: 100
           minItems: 1
       required:
       - lines
@@ -27647,6 +27721,10 @@ components:
           type: integer
           format: int64
           description: "The coupon discount, in minor units of the shop's currency."
+        extendedAfterOutage:
+          type: boolean
+          description: True if the order awaits payment and has got more time because
+            the shop could not take payments; otherwise absent.
         fulfilment:
           $ref: "#/components/schemas/Fulfilment"
           description: The pick-up or delivery choice.
@@ -27659,6 +27737,10 @@ components:
           description: "The end of the grace period; present if a payment was in progress\
             \ at the deadline. `paymentDueAt` moves to this time, and the customer\
             \ cannot extend it."
+        guestFulfilment:
+          $ref: "#/components/schemas/Fulfilment"
+          description: "The pick-up or delivery choice of the guest who placed the\
+            \ order; staff only, and present only with the hold `REDIRECTED`."
         hold:
           type: string
           description: "Why fulfilment is blocked. `DISPUTE`: its payment is disputed,\
@@ -27667,7 +27749,8 @@ components:
             \ of a blocked customer. `IN_DOUBT`: flagged by reconciliation or the\
             \ audit. `SHORT`: its stock was sold at the point of sale. `UNPAID`: its\
             \ payment entry was voided. `WITHDRAWAL`: its customer withdrew before\
-            \ it left the shop. `POSTPONED`: it must not ship before `postponedUntil`."
+            \ it left the shop. `REDIRECTED`: claimed from a guest by an account that\
+            \ may not be its buyer. `POSTPONED`: it must not ship before `postponedUntil`."
           enum:
           - TEST_PAYMENT
           - DISPUTE
@@ -27677,6 +27760,7 @@ components:
           - IN_DOUBT
           - SHORT
           - WITHDRAWAL
+          - REDIRECTED
           - UNPAID
           - POSTPONED
         id:
@@ -29145,6 +29229,10 @@ components:
           $ref: "#/components/schemas/BankAccount"
           description: "The bank account for transfers; retained when transfers are\
             \ disabled, because earlier orders may still await payment."
+        accountSuspended:
+          type: boolean
+          description: "True from a data loss until an administrator confirms or replaces\
+            \ the account, which may be a former one; otherwise absent."
         atPickupWithin:
           type: string
           format: duration
@@ -29185,6 +29273,10 @@ components:
         account:
           $ref: "#/components/schemas/BankAccountForm"
           description: The bank account for transfers; omit to keep the current one.
+        accountSuspended:
+          type: boolean
+          description: "False to confirm an account that a data loss has suspended,\
+            \ which needs step-up authentication. Another account also ends the suspension."
         atPickupWithin:
           type: string
           format: duration
@@ -29871,7 +29963,7 @@ components:
           description: "All units, including those of the mixed cases."
           items:
             $ref: "#/components/schemas/PriceQuoteRequestLine"
-          maxItems: 20
+          maxItems: 100
           minItems: 0
       required:
       - lines
@@ -33744,7 +33836,7 @@ components:
         held:
           type: integer
           format: int32
-          description: The number of units reserved by unexpired holds and sales.
+          description: The number of units reserved by holds and sales.
         keptForBackorders:
           type: integer
           format: int32
@@ -35031,8 +35123,8 @@ components:
           description: The display name.
         needsAttention:
           type: boolean
-          description: "Whether the endpoint has been failing for two hours, or was\
-            \ disabled by a 410 response."
+          description: "Whether the endpoint is suspended, has been failing for two\
+            \ hours, or was disabled by a 410 response."
         pausedUntil:
           type: string
           format: date-time
@@ -35046,6 +35138,10 @@ components:
           format: date-time
           description: When the previous signing secret expires; present only during
             a rotation.
+        suspended:
+          type: boolean
+          description: Whether a data loss has suspended the endpoint. Its events
+            wait until an administrator confirms it.
         topics:
           type: array
           description: The subscribed topics.
@@ -35068,6 +35164,7 @@ components:
       - name
       - needsAttention
       - pending
+      - suspended
       - topics
       - url
     WebhookForm:
@@ -35441,6 +35538,10 @@ components:
       description: A withdrawal that was submitted through the public form. Its sender
         is not authenticated.
       properties:
+        bulk:
+          type: boolean
+          description: Whether its network had already sent 20 other statements that
+            day.
         email:
           type: string
           description: "The email address, as entered."
@@ -35480,6 +35581,7 @@ components:
           - ACCEPTED
           - CLOSED
       required:
+      - bulk
       - email
       - id
       - locale

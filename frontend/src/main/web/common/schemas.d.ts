@@ -376,6 +376,9 @@ export interface paths {
     "/api/orders/changes": {
         get: operations["changedOrderChanges"];
     };
+    "/api/orders/limit-checks": {
+        post: operations["orderCheckLimits"];
+    };
     "/api/orders/packing-list": {
         post: operations["fulfilmentCreatePackingList"];
     };
@@ -3250,6 +3253,7 @@ export interface components {
             customerId?: string;
             deliveryCost: number;
             discount: number;
+            extendedAfterOutage?: boolean;
             fulfilment?: components["schemas"]["Fulfilment"];
             giftMessage?: string;
             graceEndsAt?: string;
@@ -4970,6 +4974,7 @@ export interface components {
             message: string;
         };
         WithdrawalStatement: {
+            bulk: boolean;
             email: string;
             id: string;
             locale: string;
@@ -7293,6 +7298,18 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["ChangedOrders"];
                 };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    orderCheckLimits: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewOrder"];
+            };
+        };
+        responses: {
+            204: {
             };
             default: components["responses"]["Problem"];
         };
