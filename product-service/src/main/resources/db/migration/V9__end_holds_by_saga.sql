@@ -8,6 +8,3 @@ alter table stock_hold
     drop constraint stock_hold_state_is_known,
     add constraint stock_hold_state_is_known
         check (state in ('HELD', 'BACKORDERED', 'REJECTED', 'COMMITTED', 'RELEASED', 'RETURNED', 'SOLD_AT_POS'));
-
--- The service is stopped for this upgrade, so the index need not be built concurrently.
-create index stock_hold_held on stock_hold (product_id, updated_at) where state = 'HELD';

@@ -56,7 +56,8 @@ class DocumentsTest {
         var source =
                 PROJECT.resolve("order-orchestrator/src/main/java/com/winemall/orchestrator")
                         .resolve("saga/PlaceOrderSaga.java");
-        var defined = find("(?s)\n( {4}private List<Stage> stages\\(.*?\n {4}}\n)", read(source));
+        var defined =
+                find("(?s)\n( {4}private static List<Stage> stages\\(.*?\n {4}}\n)", read(source));
 
         var shown = find("(?s)```java\n(.*?)```", read(PROJECT.resolve("README.md")));
 

@@ -43,7 +43,7 @@ class StaffOperationsTest {
             mixed-cases/** price-changes/** coupon-campaigns/** discount-codes/** discount-rules/**
             allocations/*/leftover sales/*/allocations/** sales/*/allocation-requests/*/grant sales/*/story
             announcements/** settings/** holiday opening/email keys/** webhooks/** customer-groups
-            withdrawal-statements/*/closure
+            withdrawal-statements/*/closure orders/packing-list
             notifications/new-order-recipients audit/runs databases/*/data-losses/*/resolution
             """;
 

@@ -82,7 +82,8 @@ class WireTest {
                         Bottles.class,
                         Language.class,
                         TransferReference.class,
-                        PriceTerms.Saving.class);
+                        PriceTerms.Saving.class,
+                        PriceTerms.Single.class);
 
         assertThat(recordsAndEnums())
                 .containsExactlyInAnyOrderElementsOf(

@@ -8,6 +8,6 @@ public interface AbandonedOrderClient {
 
     /// Call it outside a transaction.
     ///
-    /// @throws org.springframework.web.client.RestClientException if order-service does not respond
+    /// @return none if order-service does not respond
     Set<OrderId> abandonedAmong(Set<OrderId> orders);
 }

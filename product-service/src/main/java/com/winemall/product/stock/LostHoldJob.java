@@ -18,7 +18,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
-import org.springframework.web.client.RestClientException;
 
 /// Releases the holds that have outlived their orders, because a data loss has taken the order, its
 /// saga or the release (ADR 4). It never decides by time: order-service says which orders are over.
@@ -78,17 +77,11 @@ class LostHoldJob implements PollingJob {
 
     @Override
     public int handleDue(int max) {
-        try {
-            releasedInLastRun =
-                    stocks.unpaidBefore(clock.instant().minus(AGE_MIN)).stream()
-                            .gather(Gatherers.windowFixed(max))
-                            .mapToInt(this::releaseAbandoned)
-                            .sum();
-        } catch (RestClientException e) {
-            log.atWarn()
-                    .addKeyValue("reason", e.getMostSpecificCause().getClass().getSimpleName())
-                    .log("old holds not checked: no response from order-service");
-        }
+        releasedInLastRun =
+                stocks.unpaidBefore(clock.instant().minus(AGE_MIN)).stream()
+                        .gather(Gatherers.windowFixed(max))
+                        .mapToInt(this::releaseAbandoned)
+                        .sum();
         return 0;
     }
 
