@@ -427,13 +427,6 @@ class AllotmentIT {
                 .available();
     }
 
-    private String stateOf(OrderId order) {
-        return jdbc.sql("select state from stock_hold where order_id = :id")
-                .param("id", order.value())
-                .query(String.class)
-                .single();
-    }
-
     /// The facts about the sale for the shop's audit.
     private Fact fact() {
         var id = sale.value();

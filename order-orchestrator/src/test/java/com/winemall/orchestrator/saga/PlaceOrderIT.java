@@ -396,8 +396,7 @@ class PlaceOrderIT {
         mall.publish(mall.timedOut(order));
         mall.awaitCommand(order, ReleaseStock.class);
 
-        // Long after the hold has expired. After LAG_MAX, a resend does not wait for Kafka's
-        // offsets.
+        // After LAG_MAX, a resend does not wait for Kafka's offsets.
         for (int attempt = 2; attempt <= 7; attempt++) {
             clock.advance(Duration.ofMinutes(1).plus(ResendWatermark.LAG_MAX));
             mall.awaitCommands(attempt, order, ReleaseStock.class);

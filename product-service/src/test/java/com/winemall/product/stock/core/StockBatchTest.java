@@ -346,7 +346,7 @@ class StockBatchTest {
         assertThat(stocks.events()).isEmpty();
     }
 
-    // Expired holds.
+    // The end of a hold.
 
     @Test
     void a_hold_lasts_until_the_saga_ends_it() {

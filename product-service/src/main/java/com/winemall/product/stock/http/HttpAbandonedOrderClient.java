@@ -1,6 +1,7 @@
-package com.winemall.product.stock;
+package com.winemall.product.stock.http;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.product.stock.AbandonedOrderClient;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.clients.api.order.AbandonedOrderLookupApi;

@@ -1,0 +1,4 @@
+@NullMarked
+package com.winemall.product.stock.http;
+
+import org.jspecify.annotations.NullMarked;
