@@ -18,10 +18,16 @@ class EmailMetrics {
     /// The names of the counters, by the email's status after the attempt.
     private static final Map<EmailStatus, String> COUNTERS =
             Map.of(
-                    EmailStatus.SENT, "winemall.email.sent",
-                    EmailStatus.PENDING, "winemall.email.postponed",
-                    EmailStatus.FAILED, "winemall.email.failed",
-                    EmailStatus.IN_DOUBT, "winemall.email.attempts.in.doubt");
+                    EmailStatus.SENT,
+                    "winemall.email.sent",
+                    EmailStatus.PENDING,
+                    "winemall.email.postponed",
+                    EmailStatus.FAILED,
+                    "winemall.email.failed",
+                    EmailStatus.WITHDRAWN,
+                    "winemall.email.withdrawn",
+                    EmailStatus.IN_DOUBT,
+                    "winemall.email.attempts.in.doubt");
 
     private final MeterRegistry meters;
     private final Timer requests;

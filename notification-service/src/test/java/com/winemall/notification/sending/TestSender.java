@@ -9,6 +9,7 @@ import com.winemall.notification.sending.EmailClaimRepository.Attempt;
 import com.winemall.notification.template.TestEmails;
 import com.winemall.starter.database.commit.GroupCommit;
 import com.winemall.test.TestClock;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -111,7 +112,9 @@ final class TestSender implements AutoCloseable {
     }
 
     double count(String result) {
-        return meters.counter("winemall.email." + result, "kind", "PAYMENT_REQUEST").count();
+        return meters.get("winemall.email." + result).counters().stream()
+                .mapToDouble(Counter::count)
+                .sum();
     }
 
     @Override

@@ -411,8 +411,8 @@ public final class Order {
 
     /// Whether it awaits a payment, and the deadline has passed.
     public boolean isOverdue(Instant now) {
-        return status().awaitsPayment()
-                && !now.isBefore(Objects.requireNonNull(deadline().paymentDueAt()));
+        var dueAt = deadline().paymentDueAt();
+        return status().awaitsPayment() && dueAt != null && !now.isBefore(dueAt);
     }
 
     /// Returns whether the payment window has yet to start, because its customer has not been
