@@ -45,7 +45,7 @@ class WebhookPagesIT extends ConsoleTest {
     void the_api_reference_shows_the_operations_of_the_chosen_roles() {
         var operations = page.locator(".opblock-summary");
         var packing = operations.filter(new FilterOptions().setHasText("Mark an order as packed"));
-        var cellar = page.getByLabel("CELLAR");
+        var cellar = page.locator("#roles").getByLabel("CELLAR");
 
         page.setViewportSize(1280, 900);
         open("/docs?role=CELLAR");

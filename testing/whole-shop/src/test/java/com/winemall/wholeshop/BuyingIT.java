@@ -73,8 +73,10 @@ class BuyingIT {
         followBar(page, "Fault injection");
         assertThat(page.getByText(Pattern.compile("^Checked at "))).isVisible();
 
-        click(page, "Kill: payment provider");
+        click(page, "Take the payment provider down");
+        assertThat(page.locator("#outage dd").nth(1)).hasText(Pattern.compile("[1-9]\\d*"));
         click(page, "Start: payment provider");
+        assertThat(page.getByText("Order status: PREPARING")).isVisible();
         assertThat(
                         page.getByRole(
                                 AriaRole.BUTTON,

@@ -97,7 +97,7 @@ class OutageIT {
                 .expect(200);
         shop.awaitStatus(backorder.order(), "NOTPAYED");
         if (!name.equals(MAIL)) {
-            awaitAnEmail(backorder, "PAYMENT_REQUEST");
+            awaitAnEmail(backorder, "RESERVED_AFTER_WAIT");
             component.kill();
         }
 
@@ -108,7 +108,7 @@ class OutageIT {
                             threads.submit(() -> keepPaying(purchase)),
                             threads.submit(() -> {
                                 if (name.equals(MAIL)) {
-                                    awaitAnEmail(backorder, "PAYMENT_REQUEST");
+                                    awaitAnEmail(backorder, "RESERVED_AFTER_WAIT");
                                 }
                                 keepPaying(backorder);
                             }));

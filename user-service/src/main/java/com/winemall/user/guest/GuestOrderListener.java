@@ -2,16 +2,18 @@ package com.winemall.user.guest;
 
 import com.winemall.contracts.Message;
 import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.starter.messaging.BatchListener;
 import com.winemall.starter.messaging.PollMode;
 import java.time.Clock;
 import java.util.List;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/// Records a guest's first order, with which the guest joins the customer list. [GuestCleanupJob]
-/// makes up for a lost event.
+/// Records a guest's first order, with which the guest joins the customer list. Its payment or
+/// [GuestCleanupJob] makes up for a lost event.
 @Component
 class GuestOrderListener extends BatchListener<OrderEvent> {
 
@@ -31,13 +33,13 @@ class GuestOrderListener extends BatchListener<OrderEvent> {
 
     @Override
     public boolean listensFor(Class<? extends Message> type) {
-        return type == OrderPlaced.class;
+        return type == OrderPlaced.class || type == OrderPaid.class;
     }
 
     @Override
     protected void handle(List<OrderEvent> events) {
-        guests.markFirstOrders(
-                only(OrderPlaced.class, events).stream().map(OrderPlaced::customerId).toList(),
-                clock.instant());
+        var placed = only(OrderPlaced.class, events).stream().map(OrderPlaced::customerId);
+        var paid = only(OrderPaid.class, events).stream().map(OrderPaid::customerId);
+        guests.markFirstOrders(Stream.concat(placed, paid).distinct().toList(), clock.instant());
     }
 }
