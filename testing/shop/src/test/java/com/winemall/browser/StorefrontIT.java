@@ -180,7 +180,7 @@ class StorefrontIT extends ShoppingTest {
         page.route("**/payment", attempts::add);
         open(pageOf(order) + "?paymentKey=tok_ok");
         page.waitForCondition(() -> attempts.size() == 1);
-        assertThat(link("Customer")).isVisible();
+        assertThat(link("Kim Seoyeon")).isVisible();
 
         attempts.getFirst()
                 .fulfill(

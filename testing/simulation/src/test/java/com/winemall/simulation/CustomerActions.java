@@ -211,7 +211,9 @@ final class CustomerActions {
         var shop = context.shop();
         var claimed = context.notes();
         var related = shop.boxOf(claimed).stream().map(it -> shop.orders.get(it.id)).toList();
+        var replaced = context.order().placement().replaces();
         if (!related.stream().allMatch(CustomerActions::isGuestOrder)
+                || (replaced != null && !isGuestOrder(shop.orders.get(replaced)))
                 || shop.formerCustomers.contains(Customer.KIM)) {
             return;
         }

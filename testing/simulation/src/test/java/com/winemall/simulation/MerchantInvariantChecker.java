@@ -338,6 +338,7 @@ final class MerchantInvariantChecker {
                     paid);
         } else if (paid > 0
                 && notes.agreedPrice(notes.kept) > 0
+                && Goods.of(notes, order(notes)).price() > 0
                 && notes.goodwill == 0
                 && chargedBack(notes) == 0) {
             require(
@@ -513,7 +514,10 @@ final class MerchantInvariantChecker {
         var first = box.orders().getFirst();
         boolean hasOnlyOneMethod =
                 box.orders().size() == 1 && first.kept().equals(first.notes().ordered);
+        // An unpaid order cannot be reduced to nothing, except while it pays for a delivery.
+        boolean wasFree = box.place() == Place.STORE && first.notes().bought.price() == 0;
         if (hasOnlyOneMethod
+                || wasFree
                 || box.sum(it -> it.goodwill) > 0
                 || isDeliveryOnTheShop(box)
                 || !isBooked(box)) {
