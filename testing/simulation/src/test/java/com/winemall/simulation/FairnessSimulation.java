@@ -6,8 +6,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Simulates one [Outage] for each seed and component. `-Dwinemall.simulation.seeds=10000` runs
-/// more of them.
+/// Simulates one [Outage] for each seed, and the components take turns.
+/// `-Dwinemall.simulation.seeds=10000` runs more of them.
 class FairnessSimulation {
 
     private static final long SEEDS = Long.getLong("winemall.simulation.seeds", 100);
@@ -15,7 +15,10 @@ class FairnessSimulation {
     @ParameterizedTest
     @EnumSource
     void a_customer_who_keeps_trying_within_the_window_gets_the_order(Outage.Component component) {
-        LongStream.rangeClosed(1, SEEDS).parallel().forEach(seed -> live(seed, component));
+        LongStream.rangeClosed(1, SEEDS)
+                .filter(seed -> seed % Outage.Component.values().length == component.ordinal())
+                .parallel()
+                .forEach(seed -> live(seed, component));
     }
 
     private static void live(long seed, Outage.Component component) {

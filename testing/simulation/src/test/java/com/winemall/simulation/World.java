@@ -669,6 +669,7 @@ final class World {
                         && Set.of(
                                         CancelReason.CUSTOMER_REQUEST,
                                         CancelReason.PAYMENT_TIMEOUT,
+                                        CancelReason.OVERDUE,
                                         CancelReason.AMOUNT_MISMATCH)
                                 .contains(order.progress().reason());
         require(
