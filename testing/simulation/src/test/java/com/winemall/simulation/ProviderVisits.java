@@ -10,7 +10,9 @@ import com.winemall.order.orders.core.payments.PaymentProvider.Unknown;
 import com.winemall.product.stock.core.Hold.State;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Tracks the customers who leave for 3-D Secure or a payment window, and checks the invariants of
@@ -24,6 +26,9 @@ final class ProviderVisits {
     private final Map<OrderId, Long> totalsAtLeaving = new HashMap<>();
     private final Map<OrderId, Instant> graceEnds = new HashMap<>();
     private final Map<OrderId, Approval> approvals = new HashMap<>();
+
+    /// A declined card in another tab ends the visit, and with it the lookup at the deadline.
+    private final Set<OrderId> declined = new HashSet<>();
 
     ProviderVisits(
             Network network,
@@ -89,6 +94,13 @@ final class ProviderVisits {
     }
 
     void check(Order order) {
+        var payment = orders.paymentOf(order.id());
+        if (hasLeft(order.id())
+                && !order.deadline().isCustomerAtProvider()
+                && payment != null
+                && "declined".equals(payment.lastError())) {
+            declined.add(order.id());
+        }
         var end = order.deadline().graceEndsAt();
         if (end != null) {
             var first =
@@ -117,7 +129,9 @@ final class ProviderVisits {
                             || !(stock.stateOf(id) instanceof State.Held),
                     id,
                     "expired while its customer was at the provider");
-        } else if (approval.wasUnpaid && approval.amount == order.total()) {
+        } else if (approval.wasUnpaid
+                && approval.amount == order.total()
+                && !declined.contains(id)) {
             var error = orders.paymentOf(id).lastError();
             require(
                     SimulatedProvider.isOutage(error) || Unknown.PROCESSING.reason().equals(error),
