@@ -28,7 +28,7 @@ class OtherVersionsIT {
                 OtherVersions.send(Topics.ORDER_OUTCOMES, "order-service.orders", this::place);
 
         assertThat(rejected).isEmpty();
-        // Orders that can be paid time out, because their frozen deadline has passed.
+        // The frozen deadline has passed, so only the order that awaits its email can be paid.
         await().untilAsserted(() ->
                 assertThat(
                                 jdbc.sql(
@@ -40,7 +40,12 @@ class OtherVersionsIT {
                                                 """)
                                         .query((row, _) -> row.getString(1) + " " + row.getInt(2))
                                         .list())
-                        .containsExactly("BACKORDERED 1", "CANCELLED 2", "PAYING 1", "TIMEOUT 3"));
+                        .containsExactly(
+                                "BACKORDERED 1",
+                                "CANCELLED 2",
+                                "NOTPAYED 1",
+                                "PAYING 1",
+                                "TIMEOUT 2"));
     }
 
     @Test

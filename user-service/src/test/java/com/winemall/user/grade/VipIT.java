@@ -403,6 +403,7 @@ class VipIT {
                 .required("content")
                 .valueStream()
                 .filter(letter -> keys.contains(letter.path("key").asString("")))
+                .filter(letter -> letter.path("consumer").asString("").equals("vip"))
                 .toList();
     }
 
