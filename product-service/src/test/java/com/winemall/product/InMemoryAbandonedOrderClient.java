@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.springframework.context.annotation.Primary;
 import org.springframework.stereotype.Component;
 
-/// Stands in for order-service, which does not run in these tests.
+/// A stub of order-service, which does not run in these tests.
 @Component
 @Primary
 final class InMemoryAbandonedOrderClient implements AbandonedOrderClient {

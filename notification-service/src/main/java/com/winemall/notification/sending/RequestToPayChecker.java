@@ -7,6 +7,7 @@ import com.winemall.starter.clients.api.order.PaymentDueLookupApi.PaymentDue;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 import tools.jackson.databind.json.JsonMapper;
@@ -35,14 +36,14 @@ class RequestToPayChecker {
     }
 
     boolean concerns(ClaimedEmail email) {
-        return KINDS.contains(email.kind()) && contentOf(email).hasNonNull(DEADLINE);
+        return requestIn(email) != null;
     }
 
     Verdict check(ClaimedEmail email) {
-        if (!concerns(email)) {
+        var content = requestIn(email);
+        if (content == null) {
             return new Verdict.Send(email);
         }
-        var content = contentOf(email);
         PaymentDue due;
         try {
             due = payments.of(new OrderId(UUID.fromString(content.path("orderId").asString())));
@@ -73,8 +74,13 @@ class RequestToPayChecker {
         return new Verdict.Skip(new SendResult.Postponed(reason));
     }
 
-    private static ObjectNode contentOf(ClaimedEmail email) {
-        return (ObjectNode) JsonMapper.shared().readTree(email.content());
+    /// Returns the email's content, or null unless it asks for a payment by a deadline.
+    private static @Nullable ObjectNode requestIn(ClaimedEmail email) {
+        if (!KINDS.contains(email.kind())) {
+            return null;
+        }
+        var content = (ObjectNode) JsonMapper.shared().readTree(email.content());
+        return content.hasNonNull(DEADLINE) ? content : null;
     }
 
     sealed interface Verdict {

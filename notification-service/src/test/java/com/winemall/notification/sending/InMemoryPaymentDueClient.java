@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Primary;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Stands in for order-service. Unless a test sets an answer, it confirms the email being sent.
+/// A stub of order-service. Unless a test sets a response, it confirms the email being sent.
 @Component
 @Primary
 public final class InMemoryPaymentDueClient implements PaymentDueClient {

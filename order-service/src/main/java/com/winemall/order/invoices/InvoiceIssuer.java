@@ -196,7 +196,7 @@ class InvoiceIssuer {
                 now);
     }
 
-    /// Without a billing address, the buyer is the customer, whoever receives the parcel.
+    /// Without a billing address, the customer is billed, even if the recipient differs.
     private InvoicedOrder invoiced(
             Order order, InvoiceState state, @Nullable Addressee addressee, ShopSettings shop) {
         var earlier = InvoicedOrder.mainInvoice(state.issued()).map(IssuedDocument::content);

@@ -411,8 +411,7 @@ final class Timeline {
                     case CUSTOMER_REQUEST, PAYMENT_TIMEOUT, SOLD_AT_POS, AMOUNT_MISMATCH ->
                             "reason." + reason;
                     // The order was not collected, its payment could not be captured, or an outage
-                    // kept its
-                    // customer from paying.
+                    // kept its customer from paying.
                     case OVERDUE ->
                             wasReady
                                     ? "pickup.missed"

@@ -43,7 +43,7 @@ public record GuestRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// An account that pays for the order is its buyer, whoever has placed it.
+    /// A payment by the account makes its claim final.
     void ownerPays() {
         if (order.placement().claimedFrom() != null) {
             finaliseClaim();
