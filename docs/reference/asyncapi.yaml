@@ -1792,6 +1792,7 @@ components:
                     en: Any three
                   amount: 30000
               promoCode: SPRING
+              giftMessage: Happy birthday!
         - name: repeated
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -2258,6 +2259,35 @@ components:
                   ko: 샤또 마고 2015
                 unitPrice: 450000
                 quantity: 2
+        - name: case
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 8
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            carrier: DHL
+            shippedAt: "2026-01-02T03:04:05.006007Z"
+            corrected: false
+            parcels:
+              - trackingNumber: "123"
+            lines:
+              - productId: "00000000-0000-0000-0000-00000000000c"
+                title:
+                  en: Pair
+                unitPrice: 800000
+                quantity: 1
+                packSize: 2
+                contents:
+                  - productId: "0199a0b0-0000-7000-8000-000000000003"
+                    title:
+                      en: Margaux
+                    quantity: 2
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                title:
+                  en: Margaux
+                unitPrice: 400000
+                quantity: 1
+                caseName:
+                  en: Pair
     ShipmentUndone:
       name: ShipmentUndone
       description: "The order was not handed to the carrier after all, and is being prepared again."
@@ -6755,6 +6785,7 @@ components:
                   parts:
                     - productId: "0199a0b0-0000-7000-8000-000000000003"
                       quantity: 2
+                  discountable: true
     StockRejected:
       name: StockRejected
       description: "The stock was not reserved, not even for a part of the order."
@@ -8302,6 +8333,23 @@ components:
         - SOLD_AT_POS
         - AMOUNT_MISMATCH
       description: Why an order was cancelled. Also shown in the customer's order.
+    CaseWine:
+      title: CaseWine
+      type: object
+      required:
+        - productId
+        - title
+        - quantity
+      properties:
+        productId:
+          $ref: "#/components/schemas/ProductId"
+        title:
+          $ref: "#/components/schemas/LocalizedText"
+        quantity:
+          type: integer
+          format: int32
+          description: Its units in all cases of the line.
+      description: One wine of a mixed case.
     CommandId:
       title: CommandId
       type: string
@@ -8507,6 +8555,9 @@ components:
           items:
             $ref: "#/components/schemas/Part"
           description: The units of each wine in one case.
+        discountable:
+          type: boolean
+          description: "True if its bottles count towards automatic discounts, and get them where that is cheaper than `price`; absent if they do neither. It is stored so that the amounts of an order never change."
       description: "A selection of wines at one price, and how many of it the customer orders."
     NamedSaving:
       title: NamedSaving
@@ -8748,6 +8799,16 @@ components:
           type: integer
           format: int32
           description: "The bottles in one unit; absent for single bottles, and 0 for goods."
+        contents:
+          type: array
+          items:
+            $ref: "#/components/schemas/CaseWine"
+          description: "The wines of a mixed case; absent on other lines. Only messages for emails list a case as one line, which has the ID and the name of the case, and the list price of its wines."
+        caseName:
+          title: LocalizedText
+          allOf:
+            - $ref: "#/components/schemas/LocalizedText"
+          description: The mixed case that these units are a part of; absent on other lines.
       description: An order line with the title and price that the wine had when its stock was reserved.
     ProductId:
       title: ProductId
@@ -8857,6 +8918,9 @@ components:
           allOf:
             - $ref: "#/components/schemas/PromoCode"
           description: The promo code; absent unless a part of `discount` comes from it.
+        giftMessage:
+          type: string
+          description: The message that the customer wrote for the packing slip.
       description: "The items and delivery details of a purchase, for the contract that is emailed to the customer."
     PurchaseVat:
       title: PurchaseVat

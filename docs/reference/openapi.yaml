@@ -27564,6 +27564,127 @@ components:
       - addressChangeable
       - invoices
       - pending
+    OrderItemView:
+      type: object
+      description: "An item as the customer chose it: a mixed case, or the singles\
+        \ of one wine."
+      properties:
+        amount:
+          type: integer
+          format: int64
+          description: "The list price of all that remains, in minor units of the\
+            \ shop's currency."
+        caseId:
+          type: string
+          format: uuid
+          description: The mixed case ID; absent for singles.
+        casePrice:
+          type: integer
+          format: int64
+          description: "The price of one case after its saving, in minor units of\
+            \ the shop's currency; present only if it is below `unitPrice`."
+        expectedPrice:
+          type: integer
+          format: int64
+          description: "The unit price shown to the customer, in minor units of the\
+            \ shop's currency; present only if it was lower than the actual price."
+        kept:
+          type: integer
+          format: int32
+          description: How many of them remain. A case counts only while it is complete.
+        name:
+          type: string
+          description: The product title in English.
+        nameDe:
+          type: string
+          description: The product title in German.
+        nameFr:
+          type: string
+          description: The product title in French.
+        nameKo:
+          type: string
+          description: The product title in Korean.
+        packSize:
+          type: integer
+          format: int32
+          description: The number of bottles per unit; absent for single bottles and
+            mixed cases.
+        productId:
+          type: string
+          format: uuid
+          description: The product ID; absent for a mixed case.
+        quantity:
+          type: integer
+          format: int32
+          description: "The number of units or cases that were paid for, or are to\
+            \ be paid for."
+        refunded:
+          type: integer
+          format: int32
+          description: How many of them were cancelled or refunded after the payment.
+            A case counts only if none of its bottles remain.
+        unitPrice:
+          type: integer
+          format: int64
+          description: "The list price of one unit or case, in minor units of the\
+            \ shop's currency."
+        wines:
+          type: array
+          description: The wines of a mixed case; absent for singles.
+          items:
+            $ref: "#/components/schemas/OrderItemWine"
+      required:
+      - amount
+      - kept
+      - quantity
+      - refunded
+      - unitPrice
+    OrderItemWine:
+      type: object
+      description: One wine of a mixed case in an order.
+      properties:
+        kept:
+          type: integer
+          format: int32
+          description: How many of them remain.
+        name:
+          type: string
+          description: The product title in English.
+        nameDe:
+          type: string
+          description: The product title in German.
+        nameFr:
+          type: string
+          description: The product title in French.
+        nameKo:
+          type: string
+          description: The product title in Korean.
+        packSize:
+          type: integer
+          format: int32
+          description: The number of bottles per unit; absent for single bottles.
+        perCase:
+          type: integer
+          format: int32
+          description: The number of units in one case.
+        productId:
+          type: string
+          format: uuid
+          description: The product ID.
+        quantity:
+          type: integer
+          format: int32
+          description: The number of units in all cases of the item.
+        refunded:
+          type: integer
+          format: int32
+          description: How many of them were cancelled or refunded after the payment.
+      required:
+      - kept
+      - perCase
+      - productId
+      - quantity
+      - refunded
     OrderNote:
       type: object
       description: A staff note on an order.
@@ -27720,7 +27841,7 @@ components:
         discount:
           type: integer
           format: int64
-          description: "The coupon discount, in minor units of the shop's currency."
+          description: "The sum of all discounts, in minor units of the shop's currency."
         extendedAfterOutage:
           type: boolean
           description: True if the order awaits payment and has got more time because
@@ -27767,6 +27888,12 @@ components:
           type: string
           format: uuid
           description: The order ID.
+        items:
+          type: array
+          description: "What to show of the order: each mixed case, and then the singles\
+            \ of each wine, with what was refunded of them."
+          items:
+            $ref: "#/components/schemas/OrderItemView"
         keptForBox:
           type: integer
           format: int64
@@ -27774,7 +27901,8 @@ components:
             \ of the rest of its box, in minor units of the shop's currency."
         lines:
           type: array
-          description: The current line items. An ended order keeps its last items.
+          description: "The current line items, one for each wine. An ended order\
+            \ keeps its last items."
           items:
             $ref: "#/components/schemas/LineView"
         minimumBottles:
@@ -27786,6 +27914,11 @@ components:
           $ref: "#/components/schemas/OfflinePaymentView"
           description: The offline payment details; present once payment at pick-up
             or by bank transfer is selected.
+        otherDiscount:
+          type: integer
+          format: int64
+          description: "The part of `discount` that is not in `savings`: the promo\
+            \ code and goodwill refunds, in minor units of the shop's currency."
         packedAt:
           type: string
           format: date-time
@@ -27908,11 +28041,18 @@ components:
           type: string
           format: date-time
           description: When the order last changed.
+        vat:
+          type: integer
+          format: int64
+          description: "The VAT included in `total`, in minor units of the shop's\
+            \ currency; absent if there is none."
       required:
       - deliveryCost
       - discount
       - id
+      - items
       - lines
+      - otherDiscount
       - placedAt
       - status
       - subtotal

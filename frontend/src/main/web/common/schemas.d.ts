@@ -3213,6 +3213,35 @@ export interface components {
             invoices: components["schemas"]["InvoiceView"][];
             pending: boolean;
         };
+        OrderItemView: {
+            amount: number;
+            caseId?: string;
+            casePrice?: number;
+            expectedPrice?: number;
+            kept: number;
+            name?: string;
+            nameDe?: string;
+            nameFr?: string;
+            nameKo?: string;
+            packSize?: number;
+            productId?: string;
+            quantity: number;
+            refunded: number;
+            unitPrice: number;
+            wines?: components["schemas"]["OrderItemWine"][];
+        };
+        OrderItemWine: {
+            kept: number;
+            name?: string;
+            nameDe?: string;
+            nameFr?: string;
+            nameKo?: string;
+            packSize?: number;
+            perCase: number;
+            productId: string;
+            quantity: number;
+            refunded: number;
+        };
         OrderNote: {
             at: string;
             by: string;
@@ -3260,10 +3289,12 @@ export interface components {
             guestFulfilment?: components["schemas"]["Fulfilment"];
             hold?: "TEST_PAYMENT" | "DISPUTE" | "CHARGEBACK" | "REVIEW" | "BLOCKED_MAILBOX" | "IN_DOUBT" | "SHORT" | "WITHDRAWAL" | "REDIRECTED" | "UNPAID" | "POSTPONED";
             id: string;
+            items: components["schemas"]["OrderItemView"][];
             keptForBox?: number;
             lines: components["schemas"]["LineView"][];
             minimumBottles?: number;
             offlinePayment?: components["schemas"]["OfflinePaymentView"];
+            otherDiscount: number;
             packedAt?: string;
             paymentDueAt?: string;
             pickup?: components["schemas"]["PickupView"];
@@ -3287,6 +3318,7 @@ export interface components {
             termsVersion?: string;
             total: number;
             updatedAt: string;
+            vat?: number;
         };
         OrderWebhook: {
             data: components["schemas"]["AboutOrder"];

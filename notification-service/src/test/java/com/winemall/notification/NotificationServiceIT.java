@@ -1876,6 +1876,19 @@ class NotificationServiceIT {
                         total / units,
                         units);
         return new Purchase(
-                List.of(line), 0, null, null, null, false, null, null, null, 7, null, null, null);
+                List.of(line),
+                0,
+                null,
+                null,
+                null,
+                false,
+                null,
+                null,
+                null,
+                7,
+                null,
+                null,
+                null,
+                null);
     }
 }

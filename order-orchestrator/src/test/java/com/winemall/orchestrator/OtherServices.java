@@ -208,6 +208,7 @@ public final class OtherServices implements AutoCloseable {
                         7,
                         null,
                         null,
+                        null,
                         null);
         return new OrderPaid(
                 order.orderId(), 4, order.customerId(), 2, 55_000, clock.instant(), purchase);

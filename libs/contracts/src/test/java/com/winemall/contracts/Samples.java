@@ -296,6 +296,7 @@ final class Samples {
                                 7,
                                 null,
                                 null,
+                                null,
                                 null)));
         add(
                 Topics.ORDER_EVENTS,
@@ -314,6 +315,7 @@ final class Samples {
                                 7,
                                 new PurchaseVat(BigDecimal.TEN, 85_364),
                                 null,
+                                null,
                                 null)));
         add(
                 Topics.ORDER_EVENTS,
@@ -331,6 +333,7 @@ final class Samples {
                                 null,
                                 7,
                                 new PurchaseVat(BigDecimal.ZERO, 0, true),
+                                null,
                                 null,
                                 null)));
 
@@ -1215,6 +1218,7 @@ final class Samples {
                                 7,
                                 null,
                                 null,
+                                null,
                                 null)));
         add(
                 Topics.ORDER_EVENTS,
@@ -1299,7 +1303,8 @@ final class Samples {
                                 7,
                                 null,
                                 savings,
-                                new PromoCode("SPRING"))));
+                                new PromoCode("SPRING"),
+                                "Happy birthday!")));
         add(Topics.ORDER_EVENTS, new OrderEvent.OrderUpdated(ORDER, 7, AT));
         add(
                 Topics.ORDER_EVENTS,
@@ -1392,6 +1397,14 @@ final class Samples {
                         List.of(new CustomerGroupId(id)),
                         List.of(new PriceRequest.OrderedCase(id, 1)),
                         true);
+        var pair =
+                new PriceTerms.MixedCase(
+                        id,
+                        LocalizedText.of("Pair"),
+                        700_000,
+                        1,
+                        List.of(new PriceTerms.Part(MARGAUX, 2)),
+                        null);
         var terms =
                 new PriceTerms(
                         List.of(new PriceTerms.Wine(MARGAUX, "RED", false)),
@@ -1401,13 +1414,7 @@ final class Samples {
                                         10,
                                         12,
                                         new WineSelection(List.of("RED"), List.of(MARGAUX)))),
-                        List.of(
-                                new PriceTerms.MixedCase(
-                                        id,
-                                        LocalizedText.of("Pair"),
-                                        700_000,
-                                        1,
-                                        List.of(new PriceTerms.Part(MARGAUX, 2)))));
+                        List.of(pair));
         var priced = List.of(new PricedLine(MARGAUX, LocalizedText.of("Margaux"), 400_000, 2));
         var minutes = Duration.ofMinutes(5);
         add(
@@ -1447,7 +1454,26 @@ final class Samples {
         add(
                 Topics.ORCHESTRATOR_REPLIES,
                 "discounted",
-                new StockReserved(CHECK_STOCK, ORDER, priced, false, terms));
+                new StockReserved(
+                        CHECK_STOCK,
+                        ORDER,
+                        priced,
+                        false,
+                        terms.withCases(List.of(pair.withDiscountable(true)))));
+        add(
+                Topics.ORDER_EVENTS,
+                "case",
+                new OrderShipped(
+                        ORDER,
+                        8,
+                        CUSTOMER,
+                        "DHL",
+                        AT,
+                        false,
+                        List.of(new Parcel("123", null)),
+                        List.of(
+                                terms.itemsOf(priced).getFirst(),
+                                priced.getFirst().withQuantity(1).withCaseName(pair.name()))));
         add(
                 Topics.COUPON_COMMANDS,
                 "discounted",

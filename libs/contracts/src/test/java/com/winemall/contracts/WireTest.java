@@ -3,6 +3,7 @@ package com.winemall.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.order.TransferReference;
+import com.winemall.contracts.pricing.OrderItems;
 import com.winemall.contracts.pricing.PriceTerms;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
@@ -74,7 +75,8 @@ class WireTest {
         var types = Stream.concat(Vocabulary.messages().stream(), Vocabulary.parts().stream());
 
         // Messages carry units and bottles as plain numbers, and a language as its code. The
-        // reference of a transfer follows from the order's id, and a saving from the price terms.
+        // reference of a transfer follows from the order's id, and savings and items from the price
+        // terms.
         var others =
                 Stream.of(
                         Topic.class,
@@ -83,7 +85,9 @@ class WireTest {
                         Language.class,
                         TransferReference.class,
                         PriceTerms.Saving.class,
-                        PriceTerms.Single.class);
+                        PriceTerms.Single.class,
+                        OrderItems.class,
+                        OrderItems.Item.class);
 
         assertThat(recordsAndEnums())
                 .containsExactlyInAnyOrderElementsOf(

@@ -61,7 +61,7 @@ class OrderEmailFactoryTest {
         var purchase =
                 new Purchase(
                         List.of(), 0, null, null, null, true, null, address, null, 7, null, null,
-                        null);
+                        null, null);
 
         var email =
                 OrderEmailFactory.emailOf(
@@ -353,6 +353,19 @@ class OrderEmailFactoryTest {
                         total / units,
                         units);
         return new Purchase(
-                List.of(line), 0, null, null, null, false, null, null, null, 7, null, null, null);
+                List.of(line),
+                0,
+                null,
+                null,
+                null,
+                false,
+                null,
+                null,
+                null,
+                7,
+                null,
+                null,
+                null,
+                null);
     }
 }

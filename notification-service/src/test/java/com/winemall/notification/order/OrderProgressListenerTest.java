@@ -63,6 +63,7 @@ class OrderProgressListenerTest {
                         7,
                         null,
                         null,
+                        null,
                         null);
         return new OrderEvent.OrderPaid(ORDER, 5, CUSTOMER, 1, 1_000, NOW, purchase);
     }

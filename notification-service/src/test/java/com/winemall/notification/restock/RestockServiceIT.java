@@ -1263,6 +1263,19 @@ class RestockServiceIT {
                         total / units,
                         units);
         return new Purchase(
-                List.of(line), 0, null, null, null, false, null, null, null, 7, null, null, null);
+                List.of(line),
+                0,
+                null,
+                null,
+                null,
+                false,
+                null,
+                null,
+                null,
+                7,
+                null,
+                null,
+                null,
+                null);
     }
 }

@@ -201,7 +201,7 @@ public record Saga(
 
         /// Returns the automatic discounts and the savings of the mixed cases, in minor units.
         public long saving() {
-            return terms().savingsOn(lines).stream().mapToLong(PriceTerms.Saving::amount).sum();
+            return PriceTerms.sumOf(terms().savingsOn(lines));
         }
 
         public PriceTerms terms() {

@@ -31,7 +31,7 @@ record PriceQuote(
         var byWine = PriceTerms.sumByWine(savings);
         return new PriceQuote(
                 lines.stream().mapToLong(it -> it.unitPrice() * it.quantity()).sum(),
-                savings.stream().mapToLong(PriceTerms.Saving::amount).sum(),
+                PriceTerms.sumOf(savings),
                 PriceTerms.sumByName(savings),
                 lines.stream()
                         .map(it -> quoted(it, byWine.getOrDefault(it.productId(), 0L), terms))
@@ -53,9 +53,10 @@ record PriceQuote(
                 terms.singlesOf(terms.itemsOf(lines)).stream()
                         .filter(it -> it.wine() != null)
                         .toList();
+        var counted = terms.singlesOf(lines);
         var reached =
                 terms.rules().stream()
-                        .filter(it -> it.bottlesAmong(singles) >= it.minimumBottles())
+                        .filter(it -> it.bottlesAmong(counted) >= it.minimumBottles())
                         .toList();
         // Computed once for each line, so that the time grows linearly with the number of rules.
         int[] percents = singles.stream().mapToInt(it -> bestPercent(it, reached)).toArray();
@@ -69,7 +70,7 @@ record PriceQuote(
                         new NextDiscount(
                                 rule.name(),
                                 rule.percent(),
-                                rule.minimumBottles() - rule.bottlesAmong(singles)))
+                                rule.minimumBottles() - rule.bottlesAmong(counted)))
                 .min(
                         Comparator.comparingInt(NextDiscount::bottles)
                                 .thenComparingInt(it -> -it.percent()));

@@ -223,6 +223,7 @@ class VipIT {
                         7,
                         null,
                         null,
+                        null,
                         null);
         var order =
                 new OrderPaid(
@@ -466,6 +467,19 @@ class VipIT {
                         total / units,
                         units);
         return new Purchase(
-                List.of(line), 0, null, null, null, false, null, null, null, 7, null, null, null);
+                List.of(line),
+                0,
+                null,
+                null,
+                null,
+                false,
+                null,
+                null,
+                null,
+                7,
+                null,
+                null,
+                null,
+                null);
     }
 }

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param savings the automatic discounts and the savings of mixed cases, which are part of
 ///   `discount`; absent if there are none
 /// @param promoCode the promo code; absent unless a part of `discount` comes from it
+/// @param giftMessage the message that the customer wrote for the packing slip
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Purchase(
         List<PricedLine> lines,
@@ -39,7 +40,8 @@ public record Purchase(
         int withdrawalDays,
         @Nullable PurchaseVat vat,
         @Nullable List<NamedSaving> savings,
-        @Nullable PromoCode promoCode) {
+        @Nullable PromoCode promoCode,
+        @Nullable String giftMessage) {
 
     public Purchase {
         lines = List.copyOf(lines);

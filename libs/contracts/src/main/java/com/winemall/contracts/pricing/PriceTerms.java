@@ -11,11 +11,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The automatic discounts and mixed cases under which an order was priced. [#savingsOn] is the one
@@ -66,36 +66,46 @@ public record PriceTerms(
 
     /// Returns what these lines save on their list prices.
     ///
-    /// Each complete mixed case saves the difference to its own price. The units beyond those of
-    /// the ordered cases are singles, and each line's singles get its best rule. Reduced wines
-    /// count towards a minimum and get nothing. Goods do neither.
+    /// The units beyond those of the ordered cases are singles, and each line's singles get its
+    /// best rule. Each complete mixed case saves the difference to its own price, or what its
+    /// bottles would save as singles if that is more. Reduced wines count towards a minimum and get
+    /// nothing. Goods do neither.
     ///
     /// @param lines one line for each wine
     public List<Saving> savingsOn(List<PricedLine> lines) {
+        var discounts = discountsReachedBy(lines);
         List<Saving> savings = new ArrayList<>();
-        completeCasesIn(quantitiesOf(lines)).forEach(it -> savings.addAll(it.savingsOn(lines)));
-        var singles = singlesOf(singlesBeyond(cases, lines));
-        var reached =
-                rules.stream()
-                        .filter(it -> it.bottlesAmong(singles) >= it.minimumBottles())
-                        .toList();
-        for (var single : singles) {
-            var line = single.line();
-            reached.stream()
-                    .filter(rule -> rule.benefits(single))
-                    .max(Comparator.comparingInt(Rule::percent))
-                    .ifPresent(rule ->
-                            savings.add(
-                                    new Saving(
-                                            line.productId(), rule.name(), rule.savingOn(line))));
-        }
+        completeCasesIn(quantitiesOf(lines))
+                .forEach(it -> savings.addAll(it.savingsOn(lines, discounts)));
+        savings.addAll(discounts.savingsOn(singlesBeyond(cases, lines)));
         savings.removeIf(it -> it.amount() == 0);
         return savings;
+    }
+
+    /// Returns the part of [#savingsOn] that belongs to each complete mixed case.
+    public Map<MixedCase, List<Saving>> savingsByCase(List<PricedLine> lines) {
+        var discounts = discountsReachedBy(lines);
+        return completeCasesIn(quantitiesOf(lines)).stream()
+                .collect(Collectors.toMap(it -> it, it -> it.savingsOn(lines, discounts)));
+    }
+
+    private Discounts discountsReachedBy(List<PricedLine> lines) {
+        var excluded = cases.stream().filter(it -> !it.getsDiscounts()).toList();
+        var counted = singlesOf(singlesBeyond(excluded, lines));
+        return new Discounts(
+                rules.stream()
+                        .filter(it -> it.bottlesAmong(counted) >= it.minimumBottles())
+                        .toList(),
+                winesById());
     }
 
     /// Returns the sum of [#savingsOn] for each wine that saves anything.
     public Map<ProductId, Long> savingsByWine(List<PricedLine> lines) {
         return sumByWine(savingsOn(lines));
+    }
+
+    public static long sumOf(List<Saving> savings) {
+        return savings.stream().mapToLong(Saving::amount).sum();
     }
 
     /// Like [#savingsByWine], for a caller that already has the result of [#savingsOn].
@@ -119,15 +129,15 @@ public record PriceTerms(
                 .toList();
     }
 
-    /// Returns the lines as the customer chose them: each complete mixed case as one line at the
-    /// list price of its bottles, and then the other units. The ID of such a line is that of the
-    /// case.
+    /// Returns the lines that list the [OrderItems] of these wines.
     public List<PricedLine> itemsOf(List<PricedLine> lines) {
-        var complete = completeCasesIn(quantitiesOf(lines));
-        return Stream.concat(
-                        complete.stream().map(it -> it.asLine(lines)),
-                        singlesBeyond(complete, lines).stream().filter(it -> it.quantity() > 0))
-                .toList();
+        if (cases.isEmpty()) {
+            return lines;
+        }
+        var byWine = lines.stream().collect(Collectors.toMap(PricedLine::productId, it -> it));
+        return OrderItems.linesOf(
+                OrderItems.of(this, quantitiesOf(lines)).bought(),
+                wine -> Objects.requireNonNull(byWine.get(wine)));
     }
 
     /// Returns the mixed cases that these units fill, each with the number of its complete cases.
@@ -206,7 +216,10 @@ public record PriceTerms(
         return lines.stream()
                 .collect(
                         Collectors.toMap(
-                                PricedLine::productId, PricedLine::quantity, Integer::sum));
+                                PricedLine::productId,
+                                PricedLine::quantity,
+                                Integer::sum,
+                                LinkedHashMap::new));
     }
 
     /// The facts about an ordered product that decide which discounts apply to it.
@@ -215,7 +228,7 @@ public record PriceTerms(
     /// @param reduced whether the wine is sold below its regular price
     public record Wine(ProductId productId, String type, boolean reduced) {}
 
-    /// Units outside the mixed cases.
+    /// Units of one wine that a rule may apply to.
     ///
     /// @param wine absent if the terms do not know the product
     public record Single(PricedLine line, @Nullable Wine wine) {}
@@ -254,20 +267,61 @@ public record PriceTerms(
         }
     }
 
+    /// The rules whose minimum an order reaches.
+    private static final class Discounts {
+
+        private final List<Rule> reached;
+        private final Map<ProductId, Wine> wines;
+
+        Discounts(List<Rule> reached, Map<ProductId, Wine> wines) {
+            this.reached = reached;
+            this.wines = wines;
+        }
+
+        /// Gives each line its best rule.
+        List<Saving> savingsOn(List<PricedLine> lines) {
+            List<Saving> savings = new ArrayList<>();
+            for (var line : lines) {
+                var single = new Single(line, wines.get(line.productId()));
+                reached.stream()
+                        .filter(rule -> rule.benefits(single))
+                        .max(Comparator.comparingInt(Rule::percent))
+                        .map(rule -> new Saving(line.productId(), rule.name(), rule.savingOn(line)))
+                        .ifPresent(savings::add);
+            }
+            return savings;
+        }
+    }
+
     /// A selection of wines at one price, and how many of it the customer orders.
     ///
     /// @param price the price of one case
     /// @param quantity the number of cases ordered
     /// @param parts the units of each wine in one case
+    /// @param discountable true if its bottles count towards automatic discounts, and get them
+    ///   where that is cheaper than `price`; absent if they do neither. It is stored so that the
+    ///   amounts of an order never change
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     @RecordBuilder
-    public record MixedCase(UUID id, LocalizedText name, long price, int quantity, List<Part> parts)
+    public record MixedCase(
+            UUID id,
+            LocalizedText name,
+            long price,
+            int quantity,
+            List<Part> parts,
+            @Nullable Boolean discountable)
             implements PriceTermsMixedCaseBuilder.With {
 
         public MixedCase {
             parts = List.copyOf(parts);
         }
 
-        private MixedCase limitedTo(Map<ProductId, Integer> units) {
+        /// Creates the case of a new order.
+        public MixedCase(UUID id, LocalizedText name, long price, int quantity, List<Part> parts) {
+            this(id, name, price, quantity, parts, true);
+        }
+
+        MixedCase limitedTo(Map<ProductId, Integer> units) {
             int complete =
                     parts.stream()
                             .mapToInt(it -> units.getOrDefault(it.productId(), 0) / it.quantity())
@@ -283,23 +337,27 @@ public record PriceTerms(
                     .sum();
         }
 
-        private PricedLine asLine(List<PricedLine> lines) {
-            return new PricedLine(
-                    new ProductId(id), name, listPriceIn(lines), quantity, bottlesIn(lines));
-        }
-
         private long listPriceIn(List<PricedLine> lines) {
             return parts.stream().mapToLong(it -> it.listPriceIn(lines)).sum();
         }
 
-        private int bottlesIn(List<PricedLine> lines) {
-            return parts.stream()
-                    .flatMap(part ->
+        private boolean getsDiscounts() {
+            return Boolean.TRUE.equals(discountable);
+        }
+
+        /// Returns the better of its own saving and the discounts on its bottles.
+        private List<Saving> savingsOn(List<PricedLine> lines, Discounts discounts) {
+            var own = savingsOn(lines);
+            if (!getsDiscounts() || discounts.reached.isEmpty()) {
+                return own;
+            }
+            var asSingles =
+                    discounts.savingsOn(
                             lines.stream()
-                                    .filter(it -> it.productId().equals(part.productId()))
-                                    .map(it -> it.withQuantity(part.quantity())))
-                    .mapToInt(it -> it.bottles().count())
-                    .sum();
+                                    .filter(it -> unitsOf(it.productId()) > 0)
+                                    .map(it -> it.withQuantity(unitsOf(it.productId())))
+                                    .toList());
+            return sumOf(asSingles) > sumOf(own) ? asSingles : own;
         }
 
         /// Shares the saving by list price. The running total is rounded, so the shares sum

@@ -100,19 +100,35 @@ class PriceTermsTest {
     }
 
     @Test
-    void the_bottles_of_a_mixed_case_neither_count_towards_a_rule_nor_get_it() {
-        var terms = trios(1, 3_600, TWELVE);
+    void a_mixed_case_gets_the_discount_on_its_bottles_if_that_is_better_than_its_price() {
+        var three = new Rule(LocalizedText.of("Any three"), 20, 3, WineSelection.ALL);
+        var lines = List.of(red(2), white(1));
+
+        assertThat(trios(1, 3_600, three).savingsByName(lines))
+                .containsExactly(new NamedSaving(three.name(), 800));
+        assertThat(trios(1, 3_200, three).savingsByName(lines))
+                .containsExactly(new NamedSaving(TRIO, 800));
+    }
+
+    @Test
+    void the_bottles_of_a_mixed_case_count_towards_a_rule() {
+        var terms = trios(1, 3_000, TWELVE);
+
+        assertThat(terms.savingsByName(List.of(red(10), white(1))))
+                .containsExactly(new NamedSaving(TRIO, 1_000));
+        assertThat(terms.savingsByName(List.of(red(11), white(1))))
+                .containsExactly(new NamedSaving(TRIO, 1_000), new NamedSaving(TWELVE.name(), 900));
+    }
+
+    @Test
+    void the_bottles_of_a_stored_case_that_is_not_discountable_neither_count_nor_get_a_rule() {
+        var today = trios(1, 3_600, TWELVE);
+        var terms = today.withCases(List.of(today.cases().getFirst().withDiscountable(null)));
 
         assertThat(terms.savingsByWine(List.of(red(13), white(1))))
                 .isEqualTo(Map.of(RED, 200L, WHITE, 200L));
         assertThat(terms.savingsByWine(List.of(red(14), white(1))))
                 .isEqualTo(Map.of(RED, 200L + 1_200, WHITE, 200L));
-    }
-
-    @Test
-    void a_complete_case_is_one_item_and_the_other_bottles_are_singles() {
-        assertThat(trios(1, 3_600).itemsOf(List.of(red(5), white(1))))
-                .containsExactly(new PricedLine(new ProductId(TRIO_ID), TRIO, 4_000, 1, 3), red(3));
     }
 
     private static PriceTerms termsOf(Rule... rules) {

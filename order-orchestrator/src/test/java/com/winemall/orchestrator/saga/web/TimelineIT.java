@@ -299,6 +299,7 @@ class TimelineIT {
                         7,
                         null,
                         null,
+                        null,
                         null);
 
         mall.publish(

@@ -38,6 +38,7 @@ import static com.winemall.order.backoffice.workbooks.ColumnHeading.VAT_RATE;
 import static com.winemall.order.backoffice.workbooks.ColumnHeading.WINE;
 import static com.winemall.order.backoffice.workbooks.ColumnHeading.WINES;
 
+import com.winemall.contracts.pricing.OrderItems;
 import com.winemall.order.backoffice.statement.IncludedVat;
 import com.winemall.order.backoffice.workbooks.ColumnHeading;
 import com.winemall.order.backoffice.workbooks.StaffWorkbook;
@@ -48,9 +49,8 @@ import com.winemall.spreadsheets.export.DeferredRows;
 import com.winemall.spreadsheets.export.RowSink;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Writes orders for people: a sheet with a row for each order, which is also the packing list, and
@@ -176,33 +176,28 @@ record OrderSheets(OrderFile selection, StaffWorkbook file) {
 
     /// Lists each mixed case with its wines in brackets, and then the other units.
     private String wines(Order order) {
-        var cases = order.billing().basis().completeCasesIn(order.lines());
-        List<String> items = new ArrayList<>();
-        for (var mixed : cases) {
-            var contents = counted(order, it -> mixed.unitsOf(it.productId()));
-            items.add(
-                    "%d × %s (%s)"
-                            .formatted(
-                                    mixed.quantity(),
-                                    file.texts().of(mixed.name()),
-                                    String.join("; ", contents)));
-        }
-        items.addAll(
-                counted(
-                        order,
-                        line ->
-                                line.quantity()
-                                        - cases.stream()
-                                                .mapToInt(it -> it.unitsOf(line.productId()))
-                                                .sum()));
-        return String.join("; ", items);
+        return order.billing().items().itemsIn(order.bill()).stream()
+                .filter(it -> it.units().values().stream().anyMatch(units -> units > 0))
+                .map(it -> textOf(it, order))
+                .collect(Collectors.joining("; "));
     }
 
-    private List<String> counted(Order order, ToIntFunction<LineItem> units) {
-        return order.lines().stream()
-                .filter(it -> units.applyAsInt(it) > 0)
-                .map(it -> units.applyAsInt(it) + " × " + file.texts().of(OrderFile.titleOf(it)))
-                .toList();
+    private String textOf(OrderItems.Item item, Order order) {
+        var wines =
+                item.units().keySet().stream()
+                        .filter(wine -> item.unitsOf(wine) > 0)
+                        .map(wine ->
+                                item.unitsOf(wine)
+                                        + " × "
+                                        + file.texts()
+                                                .of(OrderFile.titleOf(order.bill().lineOf(wine))))
+                        .collect(Collectors.joining("; "));
+        var mixed = item.mixedCase();
+        if (mixed == null) {
+            return wines;
+        }
+        var count = item.equals(item.completeCases()) ? item.cases() + " × " : "";
+        return "%s%s (%s)".formatted(count, file.texts().of(mixed.name()), wines);
     }
 
     private void lines(Order order, RowSink sheet) throws IOException {

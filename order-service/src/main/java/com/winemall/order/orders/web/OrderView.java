@@ -22,6 +22,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.pricing.Conditions;
 import com.winemall.order.orders.core.pricing.LineItem;
+import com.winemall.order.orders.core.pricing.VatRate;
 import com.winemall.starter.web.Caller;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -37,14 +38,20 @@ import org.jspecify.annotations.Nullable;
 ///   `NOTPAYED`: awaiting payment. `PAYING`: payment in progress. `PREPARING`: paid. `SHIPPING`:
 ///   shipped. `READY`: ready for pick-up
 /// @param reason why the order ended without being fulfilled
-/// @param lines the current line items. An ended order keeps its last items
+/// @param items what to show of the order: each mixed case, and then the singles of each wine, with
+///   what was refunded of them
+/// @param lines the current line items, one for each wine. An ended order keeps its last items
 /// @param bought all items that were paid for; present once any of them is cancelled or refunded
 /// @param promoCode the order's promo code
 /// @param subtotal the item total before discount and delivery, in minor units of the shop's
 ///   currency
-/// @param discount the coupon discount, in minor units of the shop's currency
+/// @param discount the sum of all discounts, in minor units of the shop's currency
+/// @param otherDiscount the part of `discount` that is not in `savings`: the promo code and
+///   goodwill refunds, in minor units of the shop's currency
 /// @param deliveryCost the delivery cost, in minor units of the shop's currency
 /// @param total the order total, in minor units of the shop's currency
+/// @param vat the VAT included in `total`, in minor units of the shop's currency; absent if there
+///   is none
 /// @param keptForBox the amount withheld from a cancelled order to cover delivery of the rest of
 ///   its box, in minor units of the shop's currency
 /// @param paymentDueAt the payment deadline
@@ -106,13 +113,16 @@ public record OrderView(
         OrderId id,
         OrderStatus status,
         @Nullable CancelReason reason,
+        List<OrderItemView> items,
         List<LineView> lines,
         @Nullable List<BoughtLine> bought,
         @Nullable PromoCode promoCode,
         long subtotal,
         long discount,
+        long otherDiscount,
         long deliveryCost,
         long total,
+        @Nullable Long vat,
         @Nullable Long keptForBox,
         @Nullable Instant paymentDueAt,
         @Nullable Instant graceEndsAt,
@@ -177,17 +187,22 @@ public record OrderView(
                         ? order.progress().cancellation()
                         : null;
         var placedBy = order.checkout().placedBy();
+        var conditions = order.state().conditions() == null ? null : order.conditions();
+        long vat = conditions == null ? 0 : VatRate.vatIn(order.total(), conditions.vatPercent());
         return new OrderView(
                 order.id(),
                 order.status(),
                 order.progress().reason(),
+                OrderItemView.allOf(order.billing()),
                 order.bill().remainingLines().stream().map(it -> LineView.of(it, skus)).toList(),
                 order.billing().basis().hasRefundedUnits() ? BoughtLine.allOf(order, skus) : null,
                 order.checkout().promoCode(),
                 order.bill().subtotal(),
                 order.bill().discount(),
+                order.bill().discount() - order.bill().saving(),
                 order.bill().deliveryCost(),
                 order.total(),
+                vat == 0 ? null : vat,
                 order.billing().keptForBox() == 0 ? null : order.billing().keptForBox(),
                 order.deadline().paymentDueAt(),
                 order.deadline().graceEndsAt(),
@@ -207,7 +222,7 @@ public record OrderView(
                 forStaff ? null : order.dispatch().code(),
                 order.checkout().termsVersion(),
                 order.checkout().confirmedAge(),
-                order.state().conditions() != null ? AgreedConditions.of(order.conditions()) : null,
+                conditions == null ? null : AgreedConditions.of(conditions),
                 placedBy == null ? null : placedBy.name(),
                 forStaff || order.hold() != FulfilmentHold.BLOCKED_MAILBOX ? order.hold() : null,
                 forStaff && order.hold() == FulfilmentHold.REDIRECTED

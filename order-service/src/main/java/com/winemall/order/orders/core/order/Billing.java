@@ -2,6 +2,7 @@ package com.winemall.order.orders.core.order;
 
 import com.winemall.contracts.Bottles;
 import com.winemall.order.orders.core.pricing.Bill;
+import com.winemall.order.orders.core.pricing.BillItems;
 import com.winemall.order.orders.core.pricing.BillingBasis;
 import com.winemall.order.orders.core.pricing.LineItem;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -33,6 +34,11 @@ public record Billing(
                 .bill(new Bill(lines, 0, 0, 0))
                 .basis(BillingBasis.NONE)
                 .build();
+    }
+
+    /// Returns the items as the customer chose them.
+    public BillItems items() {
+        return BillItems.of(bill, basis);
     }
 
     /// Returns the units that were paid for, or nothing if none of them were refunded.

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -221,19 +222,37 @@ public record BillingBasis(
                 .orElseThrow();
     }
 
-    /// Returns priced lines as the customer chose them, with each complete mixed case as one item.
-    public List<PricedLine> itemsOf(List<PricedLine> priced) {
-        return priceTerms == null ? priced : priceTerms.itemsOf(priced);
+    /// Returns what one of each complete mixed case of a bill saves, by the ID of the case.
+    public Map<UUID, Long> savingOfEachCase(Bill bill) {
+        if (priceTerms == null || priceTerms.cases().isEmpty() || bill.saving() == 0) {
+            return Map.of();
+        }
+        var counted = counted(bill.lines(), completedBy(bill).linesByWine());
+        return appliedTo(counted, priceTerms).savingsByCase(priced(counted)).entrySet().stream()
+                .collect(
+                        Collectors.toMap(
+                                it -> it.getKey().id(),
+                                it -> PriceTerms.sumOf(it.getValue()) / it.getKey().quantity()));
     }
 
     private List<PriceTerms.Saving> savingsOn(
             PriceTerms terms, List<LineItem> kept, Function<ProductId, Line> facts) {
-        var counted = kept.stream().map(it -> it.withUnits(countedUnitsOf(it, facts))).toList();
-        var applied =
-                Boolean.TRUE.equals(dissolvesCases)
-                        ? terms.withCompleteCasesIn(unitsOf(counted))
-                        : terms;
-        return applied.savingsOn(counted.stream().map(LineItem::priced).toList());
+        var counted = counted(kept, facts);
+        return appliedTo(counted, terms).savingsOn(priced(counted));
+    }
+
+    private PriceTerms appliedTo(List<LineItem> counted, PriceTerms terms) {
+        return Boolean.TRUE.equals(dissolvesCases)
+                ? terms.withCompleteCasesIn(unitsOf(counted))
+                : terms;
+    }
+
+    private static List<LineItem> counted(List<LineItem> kept, Function<ProductId, Line> facts) {
+        return kept.stream().map(it -> it.withUnits(countedUnitsOf(it, facts))).toList();
+    }
+
+    private static List<PricedLine> priced(List<LineItem> items) {
+        return items.stream().map(LineItem::priced).toList();
     }
 
     private static int countedUnitsOf(LineItem kept, Function<ProductId, Line> facts) {

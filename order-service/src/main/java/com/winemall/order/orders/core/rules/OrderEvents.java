@@ -151,7 +151,8 @@ final class OrderEvents {
                         order.conditions().withdrawalDays(),
                         order.conditions().vatIn(order.total()),
                         savings(order, order.bill()),
-                        promoCode(order, order.bill()));
+                        promoCode(order, order.bill()),
+                        order.checkout().giftMessage());
         return new OrderPaid(
                 order.id(),
                 order.version(),
@@ -195,7 +196,8 @@ final class OrderEvents {
             @Nullable Adjustment adjustment,
             boolean inFull) {
         boolean isEnded = order.status().isEnded();
-        var ofOrder = isEnded ? order.bill().remainingLines() : List.<LineItem>of();
+        var items = order.billing().items();
+        var ofOrder = isEnded ? items(order) : List.<PricedLine>of();
         long deliveryForBox =
                 Math.max(0, order.billing().keptForBox() - order.bill().deliveryCost());
         return new OrderRefunded(
@@ -207,7 +209,11 @@ final class OrderEvents {
                 refund.settlement(),
                 adjustment == null ? null : adjustment.message(),
                 inFull,
-                adjustment == null ? items(order, ofOrder) : priced(adjustment.removed()),
+                adjustment == null
+                        ? ofOrder
+                        : items.linesRemovedFrom(
+                                adjustment.before(),
+                                adjustment.removed().stream().map(LineItem::toOrderLine).toList()),
                 isEnded ? List.of() : items(order),
                 ifPositive(adjustment == null ? deliveryForBox : adjustment.repriced()),
                 adjustment == null ? null : ifPositive(adjustment.retained()),
@@ -217,9 +223,7 @@ final class OrderEvents {
                                         refund.amount(),
                                         order.bill().deliveryCost() - order.billing().keptForBox())
                                 : adjustment.delivery()),
-                order.billing().basis().hasRefundedUnits()
-                        ? items(order, order.billing().linesBought())
-                        : null,
+                order.billing().basis().hasRefundedUnits() ? items.boughtLines() : null,
                 adjustment == null
                         ? new Repricing(0, 0, deliveryForBox).orNull()
                         : adjustment.repricing());
@@ -278,11 +282,7 @@ final class OrderEvents {
 
     /// Returns the remaining lines for an email, in which a mixed case is one item.
     static List<PricedLine> items(Order order) {
-        return items(order, order.bill().remainingLines());
-    }
-
-    static List<PricedLine> items(Order order, List<LineItem> lines) {
-        return order.billing().basis().itemsOf(priced(lines));
+        return order.billing().items().linesIn(order.bill());
     }
 
     static @Nullable List<NamedSaving> savings(Order order, Bill bill) {

@@ -126,7 +126,7 @@ public record RepublishRules(Order order, OrderBatch batch) {
                 payment.amount(),
                 at,
                 new Purchase(
-                        order.billing().basis().itemsOf(lines),
+                        order.billing().items().linesIn(bill),
                         bill.discount(),
                         OrderEvents.ifPositive(bill.deliveryCost()),
                         current.storeName(),
@@ -138,7 +138,8 @@ public record RepublishRules(Order order, OrderBatch batch) {
                         current.withdrawalDays(),
                         order.conditions().vatIn(payment.amount()),
                         OrderEvents.savings(order, bill),
-                        OrderEvents.promoCode(order, bill)));
+                        OrderEvents.promoCode(order, bill),
+                        order.checkout().giftMessage()));
     }
 
     /// Only the present step is republished, because an earlier pick-up code or tracking number is

@@ -127,6 +127,7 @@ class PaymentRulesTest {
                         7,
                         null,
                         null,
+                        null,
                         null);
         assertThat(it.afterResponse(new Captured()).batch.events())
                 .containsExactly(new OrderPaid(ID, 5, CUSTOMER, 3, TOTAL, NOON, purchase));
