@@ -6,13 +6,13 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.vocabulary.SearchText;
 import com.winemall.product.wine.NewProduct;
 import com.winemall.product.wine.StockPolicy;
 import com.winemall.product.wine.Translations;
 import com.winemall.product.wine.Wine;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlTable;
+import com.winemall.starter.search.SearchText;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package com.winemall.product.catalogue;
 
-import com.winemall.product.vocabulary.SearchText;
 import com.winemall.product.wine.NewProduct;
+import com.winemall.starter.search.SearchText;
 import java.util.Map;
 
 /// The names by which a product is sorted.

@@ -1,9 +1,9 @@
 package com.winemall.product.discounts;
 
 import com.winemall.contracts.LocalizedText;
-import com.winemall.product.vocabulary.SearchText;
 import com.winemall.product.wine.Product;
 import com.winemall.product.wine.WineStatus;
+import com.winemall.starter.search.SearchText;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package com.winemall.product.search;
 
 import com.winemall.product.vocabulary.PhoneticKey;
-import com.winemall.product.vocabulary.SearchText;
 import com.winemall.product.vocabulary.TermFiles;
+import com.winemall.starter.search.SearchText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

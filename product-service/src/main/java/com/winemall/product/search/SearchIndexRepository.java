@@ -4,6 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.product.wine.Barcode;
 import com.winemall.starter.database.jdbc.RecordMapper;
+import com.winemall.starter.search.SearchText;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package com.winemall.product.search;
 
-import com.winemall.product.vocabulary.SearchText;
 import com.winemall.product.vocabulary.TermFiles;
 import com.winemall.product.wine.Wine;
 import com.winemall.settings.language.Languages;
 import com.winemall.settings.language.Messages;
+import com.winemall.starter.search.SearchText;
 import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.util.ArrayList;

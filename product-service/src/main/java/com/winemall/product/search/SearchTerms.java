@@ -1,7 +1,7 @@
 package com.winemall.product.search;
 
 import com.winemall.product.vocabulary.PhoneticKey;
-import com.winemall.product.vocabulary.SearchText;
+import com.winemall.starter.search.SearchText;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

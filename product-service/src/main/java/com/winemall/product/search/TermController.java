@@ -1,10 +1,10 @@
 package com.winemall.product.search;
 
-import com.winemall.product.vocabulary.SearchText;
 import com.winemall.product.vocabulary.Term;
 import com.winemall.product.vocabulary.TermCache;
 import com.winemall.product.vocabulary.TermKind;
 import com.winemall.product.wine.Product;
+import com.winemall.starter.search.SearchText;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Paging;
 import io.swagger.v3.oas.annotations.Operation;

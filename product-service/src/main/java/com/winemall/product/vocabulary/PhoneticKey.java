@@ -1,5 +1,6 @@
 package com.winemall.product.vocabulary;
 
+import com.winemall.starter.search.SearchText;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;

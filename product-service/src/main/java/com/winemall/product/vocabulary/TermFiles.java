@@ -6,6 +6,7 @@ import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.settings.language.Languages;
 import com.winemall.settings.language.Messages;
+import com.winemall.starter.search.SearchText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package com.winemall.product.vocabulary;
 
 import com.winemall.contracts.Language;
+import com.winemall.starter.search.SearchText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

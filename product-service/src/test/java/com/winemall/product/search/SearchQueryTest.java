@@ -6,7 +6,7 @@ import com.winemall.product.search.SearchQuery.BottleSize;
 import com.winemall.product.search.SearchQuery.NonVintage;
 import com.winemall.product.search.SearchQuery.PriceRange;
 import com.winemall.product.search.SearchQuery.ScoreFrom;
-import com.winemall.product.vocabulary.SearchText;
+import com.winemall.starter.search.SearchText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,6 +2,7 @@ package com.winemall.product.vocabulary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.starter.search.SearchText;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

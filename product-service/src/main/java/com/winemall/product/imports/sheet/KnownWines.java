@@ -2,12 +2,12 @@ package com.winemall.product.imports.sheet;
 
 import com.winemall.product.imports.text.NumberParser;
 import com.winemall.product.imports.text.WrittenName;
-import com.winemall.product.vocabulary.SearchText;
 import com.winemall.product.vocabulary.TermList;
 import com.winemall.product.wine.Barcode;
 import com.winemall.product.wine.Bottling;
 import com.winemall.product.wine.Translations;
 import com.winemall.product.wine.Wine;
+import com.winemall.starter.search.SearchText;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashMap;

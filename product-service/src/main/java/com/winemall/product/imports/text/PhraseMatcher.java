@@ -1,6 +1,6 @@
 package com.winemall.product.imports.text;
 
-import com.winemall.product.vocabulary.SearchText;
+import com.winemall.starter.search.SearchText;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

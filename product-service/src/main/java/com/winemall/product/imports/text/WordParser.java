@@ -1,7 +1,7 @@
 package com.winemall.product.imports.text;
 
-import com.winemall.product.vocabulary.SearchText;
 import com.winemall.product.vocabulary.TermList;
+import com.winemall.starter.search.SearchText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

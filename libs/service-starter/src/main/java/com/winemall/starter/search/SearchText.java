@@ -1,4 +1,4 @@
-package com.winemall.product.vocabulary;
+package com.winemall.starter.search;
 
 import java.text.Normalizer;
 import java.util.Arrays;
@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Folds text, so that products are found and sorted as customers type them: without capitals,
-/// accents and punctuation. Stored with each product, so a change here or in the lists of terms
-/// needs a migration that sets `product.searchable_at` to null.
+/// Folds text, so that wines and customers are found and sorted as people type them: without
+/// capitals, accents and punctuation. The results are stored, so a change here needs migrations
+/// that set `product.searchable_at`, and the column of each [NameFoldingJob], to null.
 ///
 /// Hangul is split into its letters, and a text's initial consonants are stored beside it.
 public final class SearchText {

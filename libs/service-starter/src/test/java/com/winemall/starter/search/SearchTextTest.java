@@ -1,4 +1,4 @@
-package com.winemall.product.vocabulary;
+package com.winemall.starter.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
