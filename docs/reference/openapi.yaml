@@ -18833,6 +18833,24 @@ components:
       - at
       - by
       - kind
+    ActionView:
+      type: object
+      description: "Whether the caller can take an action now. A request can still\
+        \ be rejected for its content, or because the resource has changed since."
+      properties:
+        allowed:
+          type: boolean
+          description: True if the resource's state allows the action.
+        cause:
+          type: string
+          description: "The exact obstacle, if the `reason` stands for several."
+        reason:
+          type: string
+          description: "The problem `code` that the request would get; absent if the\
+            \ action is allowed. `NO_EFFECT` means that the request would succeed,\
+            \ and change nothing."
+      required:
+      - allowed
     Address:
       type: object
       description: A delivery address.
@@ -27473,6 +27491,103 @@ components:
           description: Whether the merchant has opened the shop.
       required:
       - open
+    OrderActions:
+      type: object
+      description: "What the caller can do with an order now. The paths are relative\
+        \ to `/api/orders/{id}`."
+      properties:
+        addWines:
+          $ref: "#/components/schemas/ActionView"
+          description: "`POST /additions`; for the customer, `PUT /box` of another\
+            \ order."
+        cancel:
+          $ref: "#/components/schemas/ActionView"
+          description: '`POST /cancellation`.'
+        cancelItems:
+          $ref: "#/components/schemas/ActionView"
+          description: '`POST /cancellation` with some of the units.'
+        changeAddress:
+          $ref: "#/components/schemas/ActionView"
+          description: '`PUT /address`.'
+        chooseFulfilment:
+          $ref: "#/components/schemas/ActionView"
+          description: '`PUT /fulfilment`.'
+        choosePaymentMethod:
+          $ref: "#/components/schemas/ActionView"
+          description: '`PUT /payment-method` for a customer who calls.'
+        deliver:
+          $ref: "#/components/schemas/ActionView"
+          description: '`POST /delivery`.'
+        extendDeadline:
+          $ref: "#/components/schemas/ActionView"
+          description: '`PUT /deadline`.'
+        extendPayment:
+          $ref: "#/components/schemas/ActionView"
+          description: '`POST /payment-extensions`.'
+        handOver:
+          $ref: "#/components/schemas/ActionView"
+          description: "`POST /collection`, with any missing money."
+        joinBox:
+          $ref: "#/components/schemas/ActionView"
+          description: '`PUT /box`.'
+        makeReady:
+          $ref: "#/components/schemas/ActionView"
+          description: '`POST /readiness`.'
+        pack:
+          $ref: "#/components/schemas/ActionView"
+          description: "`POST /packing`, which also confirms changed contents."
+        pay:
+          $ref: "#/components/schemas/ActionView"
+          description: "`POST /payment-sessions`, and the customer's other ways to\
+            \ pay."
+        postpone:
+          $ref: "#/components/schemas/ActionView"
+          description: '`PUT` and `DELETE /postponement`.'
+        recordMoney:
+          $ref: "#/components/schemas/ActionView"
+          description: '`POST /money-entries` with `RECEIVED`.'
+        recordRepayment:
+          $ref: "#/components/schemas/ActionView"
+          description: '`POST /money-entries` with `REPAID`.'
+        refund:
+          $ref: "#/components/schemas/ActionView"
+          description: '`POST /refunds`.'
+        reinstate:
+          $ref: "#/components/schemas/ActionView"
+          description: '`POST /reinstatement`.'
+        releaseHold:
+          $ref: "#/components/schemas/ActionView"
+          description: '`POST /clearance`.'
+        replace:
+          $ref: "#/components/schemas/ActionView"
+          description: '`POST /replacements`.'
+        sendToCellar:
+          $ref: "#/components/schemas/ActionView"
+          description: '`POST /cellar-claim`.'
+        ship:
+          $ref: "#/components/schemas/ActionView"
+          description: "`POST /shipment`, which also corrects a shipment."
+        switchToDelivery:
+          $ref: "#/components/schemas/ActionView"
+          description: '`PUT /delivery-method` with `DELIVERY`.'
+        switchToPickup:
+          $ref: "#/components/schemas/ActionView"
+          description: '`PUT /delivery-method` with `PICKUP`.'
+        undoDelivery:
+          $ref: "#/components/schemas/ActionView"
+          description: '`DELETE /delivery`.'
+        undoReadiness:
+          $ref: "#/components/schemas/ActionView"
+          description: '`DELETE /readiness`.'
+        undoShipment:
+          $ref: "#/components/schemas/ActionView"
+          description: '`DELETE /shipment`.'
+        unpack:
+          $ref: "#/components/schemas/ActionView"
+          description: '`DELETE /packing`.'
+        withdraw:
+          $ref: "#/components/schemas/ActionView"
+          description: '`POST /withdrawals`.'
     OrderCase:
       type: object
       description: A mixed case in an order.
@@ -27790,6 +27905,9 @@ components:
       type: object
       description: An order.
       properties:
+        actions:
+          $ref: "#/components/schemas/OrderActions"
+          description: What the caller can do with the order now.
         addressChangedAt:
           type: string
           format: date-time
@@ -27842,6 +27960,29 @@ components:
           type: integer
           format: int64
           description: "The sum of all discounts, in minor units of the shop's currency."
+        displayStatus:
+          type: string
+          description: "The state to show. It is the `status`, or else `PACKED`, `ON_HOLD`\
+            \ (paid, in the shop, and with a `hold` other than `POSTPONED`), `WITHDRAWN`\
+            \ (the customer has withdrawn from all of it, and the shop has yet to\
+            \ settle that) or `REFUNDED`."
+          enum:
+          - PENDING
+          - BACKORDERED
+          - NOTPAYED
+          - PAYING
+          - PREPARING
+          - SHIPPING
+          - DELIVERED
+          - READY
+          - COLLECTED
+          - STOCK_OUT
+          - TIMEOUT
+          - CANCELLED
+          - PACKED
+          - ON_HOLD
+          - WITHDRAWN
+          - REFUNDED
         extendedAfterOutage:
           type: boolean
           description: True if the order awaits payment and has got more time because
@@ -27923,6 +28064,10 @@ components:
           type: string
           format: date-time
           description: "When the order was packed, which locks its address."
+        paid:
+          type: boolean
+          description: "True if the order is paid in full, and no hold puts its payment\
+            \ in question; otherwise absent."
         paymentDueAt:
           type: string
           format: date-time
@@ -28047,8 +28192,10 @@ components:
           description: "The VAT included in `total`, in minor units of the shop's\
             \ currency; absent if there is none."
       required:
+      - actions
       - deliveryCost
       - discount
+      - displayStatus
       - id
       - items
       - lines

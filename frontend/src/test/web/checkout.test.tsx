@@ -56,6 +56,8 @@ const trio = {
 const order = {
   id: "order",
   status: "NOTPAYED",
+  displayStatus: "NOTPAYED",
+  actions: { pay: { allowed: true }, cancel: { allowed: true }, cancelItems: { allowed: true } },
   lines: [{ productId: "barolo", quantity: 2 }],
   subtotal: 180_000,
   total: 180_000,

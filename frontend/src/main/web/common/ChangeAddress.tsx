@@ -7,9 +7,6 @@ import type { Address, Order } from "./api";
 import { Change } from "./Change";
 import { call } from "./session";
 
-export const hasOpenAddress = ({ status, packedAt }: Order) =>
-  !packedAt && ["BACKORDERED", "NOTPAYED", "PREPARING"].includes(status);
-
 type Props = {
   order: Order;
   reload: () => Promise<unknown>;

@@ -14,6 +14,3 @@ export const bottlesOf = ({ lines }: { lines: { quantity: number; packSize?: num
 /** The order's number for customers: the last eight characters of its id. */
 export const numberOf = ({ id }: Pick<Order, "id">) =>
   `${id.slice(-8, -4)} ${id.slice(-4)}`.toUpperCase();
-
-/** Whether a problem holds the order back. A postponement is a hold too, but one that was agreed. */
-export const isHeld = ({ hold }: { hold?: Order["hold"] }) => !!hold && hold !== "POSTPONED";

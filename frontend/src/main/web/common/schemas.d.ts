@@ -1263,6 +1263,11 @@ export interface components {
             kind: "REDRIVE" | "DISCARD";
             reason?: string;
         };
+        ActionView: {
+            allowed: boolean;
+            cause?: string;
+            reason?: string;
+        };
         Address: {
             country: string;
             line1: string;
@@ -3190,6 +3195,38 @@ export interface components {
         OpeningForm: {
             open: boolean;
         };
+        OrderActions: {
+            addWines?: components["schemas"]["ActionView"];
+            cancel?: components["schemas"]["ActionView"];
+            cancelItems?: components["schemas"]["ActionView"];
+            changeAddress?: components["schemas"]["ActionView"];
+            chooseFulfilment?: components["schemas"]["ActionView"];
+            choosePaymentMethod?: components["schemas"]["ActionView"];
+            deliver?: components["schemas"]["ActionView"];
+            extendDeadline?: components["schemas"]["ActionView"];
+            extendPayment?: components["schemas"]["ActionView"];
+            handOver?: components["schemas"]["ActionView"];
+            joinBox?: components["schemas"]["ActionView"];
+            makeReady?: components["schemas"]["ActionView"];
+            pack?: components["schemas"]["ActionView"];
+            pay?: components["schemas"]["ActionView"];
+            postpone?: components["schemas"]["ActionView"];
+            recordMoney?: components["schemas"]["ActionView"];
+            recordRepayment?: components["schemas"]["ActionView"];
+            refund?: components["schemas"]["ActionView"];
+            reinstate?: components["schemas"]["ActionView"];
+            releaseHold?: components["schemas"]["ActionView"];
+            replace?: components["schemas"]["ActionView"];
+            sendToCellar?: components["schemas"]["ActionView"];
+            ship?: components["schemas"]["ActionView"];
+            switchToDelivery?: components["schemas"]["ActionView"];
+            switchToPickup?: components["schemas"]["ActionView"];
+            undoDelivery?: components["schemas"]["ActionView"];
+            undoReadiness?: components["schemas"]["ActionView"];
+            undoShipment?: components["schemas"]["ActionView"];
+            unpack?: components["schemas"]["ActionView"];
+            withdraw?: components["schemas"]["ActionView"];
+        };
         OrderCase: {
             caseId: string;
             name: components["schemas"]["LocalizedText"];
@@ -3270,6 +3307,7 @@ export interface components {
             url?: string;
         };
         OrderView: {
+            actions: components["schemas"]["OrderActions"];
             addressChangedAt?: string;
             bought?: components["schemas"]["BoughtLine"][];
             boxId?: string;
@@ -3282,6 +3320,7 @@ export interface components {
             customerId?: string;
             deliveryCost: number;
             discount: number;
+            displayStatus: "PENDING" | "BACKORDERED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED" | "PACKED" | "ON_HOLD" | "WITHDRAWN" | "REFUNDED";
             extendedAfterOutage?: boolean;
             fulfilment?: components["schemas"]["Fulfilment"];
             giftMessage?: string;
@@ -3296,6 +3335,7 @@ export interface components {
             offlinePayment?: components["schemas"]["OfflinePaymentView"];
             otherDiscount: number;
             packedAt?: string;
+            paid?: boolean;
             paymentDueAt?: string;
             pickup?: components["schemas"]["PickupView"];
             pickupCode?: string;

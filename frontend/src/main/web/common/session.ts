@@ -17,6 +17,8 @@ export type Problem = Omit<Api["Problem"], "errors"> & {
   /** The name of a bank statement's unsupported format, such as `MT940`. */
   fileFormat?: string;
   orderId?: string;
+  /** The exact obstacle, if the code stands for several. */
+  cause?: string;
   /** The sales that conflict with a holiday. */
   sales?: { id: string; name: string }[];
   /** The address of a login link that has no account yet. */

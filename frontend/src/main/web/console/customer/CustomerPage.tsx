@@ -1,3 +1,4 @@
+import { stateOf } from "../order/OrderState";
 import type { Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { now } from "../../common/clock";
@@ -67,11 +68,7 @@ export function CustomerPage({ id }: { id: string }) {
           },
           {
             title: text.state,
-            cell: (order) => (
-              <span class={`badge ${badgeOf(order)}`}>
-                {order.refunded ? text.orderRefunded : text.orderStates[order.status]}
-              </span>
-            ),
+            cell: (order) => <span class={`badge ${badgeOf(order)}`}>{stateOf(order)}</span>,
           },
           {
             title: words.story,

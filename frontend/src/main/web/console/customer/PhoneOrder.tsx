@@ -1,4 +1,6 @@
 import { useEffect, useRef, useState } from "preact/hooks";
+import { OrReason } from "../order/OrReason";
+import { applies } from "../../common/actions";
 import type { NewOrder, Order, Wine } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
@@ -30,17 +32,32 @@ export const PhoneOrder = ({ customer: { id, name } }: { customer: User }) => (
   </Section>
 );
 
+const obstacles: Record<string, string> = words.addWines.obstacles;
+
 /** Places a further order for the customer of a paid one, which ships in the same box. */
-export const AddWines = ({ order: { id } }: { order: Order }) => (
-  <DialogButton title={words.addWines.title}>
-    <div class="stack">
-      <p>{words.addWines.detail}</p>
-      <StaffOrderForm
-        consent={words.addWines.requested}
-        place={(body) => postOnce(apiPath("/api/orders/{id}/additions", { id }), body)}
-      />
-    </div>
-  </DialogButton>
+export const AddWines = ({
+  order: {
+    id,
+    actions: { addWines },
+  },
+}: {
+  order: Order;
+}) => (
+  <OrReason
+    action={addWines}
+    title={words.addWines.title}
+    reason={applies(addWines) ? obstacles[addWines?.cause ?? addWines?.reason ?? ""] : undefined}
+  >
+    <DialogButton title={words.addWines.title}>
+      <div class="stack">
+        <p>{words.addWines.detail}</p>
+        <StaffOrderForm
+          consent={words.addWines.requested}
+          place={(body) => postOnce(apiPath("/api/orders/{id}/additions", { id }), body)}
+        />
+      </div>
+    </DialogButton>
+  </OrReason>
 );
 
 type FormProps = { consent: string; place: (body: NewOrder) => Promise<Order> };
@@ -75,7 +92,7 @@ function StaffOrderForm({ consent, place }: FormProps) {
   const isShort = lines.some(({ wine, quantity }) => quantity > wine.available);
   // The storefront has texts for these rejections too, but those address the customer.
   const rejections: Record<string, string> = words.rejections;
-  const rejection = problem && rejections[problem.code];
+  const rejection = problem && (obstacles[problem.cause ?? ""] ?? rejections[problem.code]);
   return (
     <>
       <Field

@@ -19,14 +19,16 @@ export const badgeOf = (order: Order) =>
       ? "warning"
       : "success";
 
+/** Returns the hold that staff have to know of when they read the order's state. */
+export const stoppingHoldOf = ({ hold, displayStatus }: Order) =>
+  displayStatus === "ON_HOLD" || hold === "WITHDRAWAL" || hold === "CHARGEBACK" ? hold : undefined;
+
 export function storyOf(order: Order): string {
-  if (order.refunded) return words.refunded;
-  if (
-    order.hold &&
-    (order.hold === "CHARGEBACK" || ["PREPARING", "READY"].includes(order.status))
-  ) {
-    return text.holdReasons[order.hold];
-  }
+  if (order.displayStatus === "REFUNDED") return words.refunded;
+  const hold = stoppingHoldOf(order);
+  if (hold) return text.holdReasons[hold];
+  if (order.displayStatus === "WITHDRAWN") return words.withdrawn;
+  if (order.hold === "POSTPONED") return text.holdReasons.POSTPONED;
   switch (order.status) {
     case "BACKORDERED":
       return words.waits({ place: ordinal(order.position ?? 1) });

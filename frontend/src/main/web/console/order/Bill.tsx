@@ -2,7 +2,7 @@ import type { Order, Refund } from "../../common/api";
 import { isNothingKept, sumOf } from "../../common/bought";
 import { deadline, money, number } from "../../common/format";
 import { localized } from "../../common/language";
-import { isHeld, hasEnded, isUnpaid } from "../../common/orderFacts";
+import { hasEnded, isUnpaid } from "../../common/orderFacts";
 import { boughtItemsOf } from "../../common/orderItems";
 import { promoDiscountOf, Savings } from "../../common/savings";
 import { Table } from "../Board";
@@ -117,12 +117,9 @@ const Total = ({ order, isReduced }: { order: Order; isReduced: boolean }) => (
  * refunds already say what happened to the money.
  */
 function Payment({ of: order }: { of: Order }) {
-  const { status, paymentDueAt, hold, offlinePayment } = order;
-  if (hasEnded(order)) return null;
-  if (isHeld(order) && hold !== "REVIEW" && hold !== "BLOCKED_MAILBOX" && hold !== "REDIRECTED")
-    return null;
-  if (!isUnpaid(order) && !offlinePayment?.missing)
-    return <span class="badge success">{text.isPaid}</span>;
+  const { status, paymentDueAt, offlinePayment } = order;
+  if (order.paid) return <span class="badge success">{text.isPaid}</span>;
+  if (!isUnpaid(order) && (hasEnded(order) || !offlinePayment?.missing)) return null;
   return (
     <span class="badge warning">
       {status === "NOTPAYED" && paymentDueAt

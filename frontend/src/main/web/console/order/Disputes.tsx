@@ -11,23 +11,12 @@ import { Section } from "../Section";
 import { text } from "../text";
 import { winesOf } from "./OrdersPage";
 import { Destination } from "./Destination";
-import { mayCall, onlyReads } from "../staff";
+import { onlyReads } from "../staff";
 
 const when = (at: string) => dayAndTime(at, day);
 
 export const deadlineOf = ({ respondBy }: Dispute) =>
   respondBy ? when(respondBy) : text.checkProvider;
-
-/** Whether the order is held only for an inquiry, during which it can still be refunded. */
-export function useIsInquiry({ id, hold }: Order) {
-  const { data } = useLoaded(
-    hold === "DISPUTE" && mayCall("GET /api/payments/disputes")
-      ? apiPath("/api/payments/disputes", { orderId: id })
-      : undefined,
-  );
-  const open = data?.content.filter(({ status }) => status === "OPEN") ?? [];
-  return open.length > 0 && open.every(({ refundable }) => refundable);
-}
 
 /** The disputes of an order's payment, with what the shop can give the provider as evidence. */
 export function Disputes({ order }: { order: Order }) {

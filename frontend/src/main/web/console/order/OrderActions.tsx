@@ -1,36 +1,33 @@
 import { Fragment, type ComponentChildren } from "preact";
-import type { Order, OrderStatus, Shipment, Withdrawal } from "../../common/api";
-import { placeIn, recipientOf } from "../../common/address";
+import { ReleaseHold } from "./ReleaseHold";
+import { obstacleTo, OrReason } from "./OrReason";
+import { can } from "../../common/actions";
+import type { Order, Shipment, Withdrawal } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
-import { ChangeAddress, hasOpenAddress } from "../../common/ChangeAddress";
+import { ChangeAddress } from "../../common/ChangeAddress";
 import { Field, type Fields } from "../../common/Field";
 import { localized } from "../../common/language";
-import { hasEnded } from "../../common/orderFacts";
+import { hasEnded, isUnpaid } from "../../common/orderFacts";
 import { numbersOf } from "../../common/Parcels";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { Action, MoreActions } from "../Action";
 import { CustomerMessage, Reason } from "../Board";
 import { AddWines } from "../customer/PhoneOrder";
-import { benchOf } from "../packing/orders";
-import { has, mayCall } from "../staff";
-import { useIsInquiry } from "./Disputes";
+import { benchOf, isForBench } from "../packing/orders";
 import { text } from "../text";
 import { TextArea } from "../../common/TextArea";
 import { instantOr, minuteOf } from "../timeInput";
 import { CarrierField } from "./CarrierField";
 import { DeliveryDateField } from "./DeliveryDateField";
 import { PhoneOrderPaymentMethod } from "./PhoneOrderPaymentMethod";
-import { canPostpone, Postpone } from "./Postponement";
+import { Postpone } from "./Postponement";
 import { RecordRefund, RecordMoney, Reinstate } from "./RecordMoney";
 import { RefundForm } from "./RefundForm";
 import { ReplacementForm } from "./Replacements";
-import { canSwitchMethod, SwitchMethod } from "./SwitchMethod";
+import { SwitchMethod } from "./SwitchMethod";
 import { recordDelivery, takeStep, type Step } from "./takeStep";
 import paths from "../paths.json";
-
-export const GONE_OUT: OrderStatus[] = ["COLLECTED", "SHIPPING", "DELIVERED"];
-export const PAID: OrderStatus[] = ["PREPARING", "READY", ...GONE_OUT];
 
 type Props = {
   order: Order;
@@ -40,9 +37,9 @@ type Props = {
   children: ComponentChildren;
 };
 
-/** The actions that staff can take on an order once the saga has decided it. */
+/** The actions that the order offers to this member of staff. */
 export function OrderActions({ order, withdrawals, reload, children }: Props) {
-  const isInquiry = useIsInquiry(order);
+  const { actions } = order;
   const post = async (...step: Step) => {
     await takeStep(order.id, ...step);
     await reload();
@@ -61,238 +58,161 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
     await call("DELETE", apiPath(`/api/orders/{id}/${step}`, { id: order.id }));
     await reload();
   };
-  const guestAddress = order.guestFulfilment?.address;
-  const releaseHold = () =>
-    call("POST", apiPath("/api/orders/{id}/clearance", { id: order.id })).then(reload);
+
   const giveMoreTime = async ({ until }: Record<string, string>) => {
     await call("PUT", apiPath("/api/orders/{id}/deadline", { id: order.id }), {
       body: { until: instantOr(dueAt, until!) },
     });
     await reload();
   };
-  const dueAt =
-    order.status === "READY"
-      ? order.pickup?.collectBy
-      : order.status === "NOTPAYED"
-        ? order.paymentDueAt
-        : undefined;
-  const isPaid = order.status === "PREPARING";
-  const offered = useLoaded(isPaid && !order.fulfilment ? "/api/fulfilment" : undefined).data;
-  const mayFulfil = mayCall("POST /api/orders/{id}/shipment") && !order.hold;
-  const isSent = order.fulfilment?.type === "DELIVERY";
-  const isCollected = order.fulfilment?.type === "PICKUP";
-  const next = mayFulfil ? nextStepOf(order) : undefined;
-  const lacksMoney = !!order.offlinePayment?.missing;
-  // An order of a release has no fulfilment yet, and a shop without stores can only ship it.
-  const main =
-    next === "makeReady" && offered?.pickup === false
-      ? "ship"
-      : (next ?? (lacksMoney ? "recordMoney" : undefined));
-  const steps = {
-    confirmContents: mayFulfil && order.contentsChangedAt && (
+  const dueAt = order.pickup?.collectBy ?? order.paymentDueAt;
+  const main = mainStepOf(order);
+  const steps: Record<MainStep, ComponentChildren> = {
+    pack: can(actions.pack) && (
       <Action
-        title={text.confirmContents}
-        isMain={main === "confirmContents"}
-        successMessage={text.saved}
-        button={text.contentsAreRight}
-        action={() => post("packing", {})}
-      >
-        <p>{text.contentsChanged}</p>
-      </Action>
-    ),
-    makeReady: mayFulfil && order.status === "PREPARING" && !isSent && (
-      <Action
-        title={text.readyNow}
-        isMain={main === "makeReady"}
-        successMessage={text.saved}
-        button={text.readyNow}
-        action={({ storeId }) => post("readiness", { storeId })}
-      >
-        <StoreChoice of={order} />
-        <p>{text.readyDetail}</p>
-      </Action>
-    ),
-    handOver: mayFulfil && (order.status === "READY" || next === "handOver") && (
-      <a class={main === "handOver" ? "button primary" : "button"} href={paths.pickup}>
-        {text.handOver}
-      </a>
-    ),
-    pack: mayFulfil && isPaid && isSent && !order.packedAt && !order.contentsChangedAt && (
-      <Action
-        title={text.pack}
+        title={order.contentsChangedAt ? text.confirmContents : text.pack}
         isMain={main === "pack"}
         successMessage={text.saved}
-        button={text.packNow}
+        button={order.contentsChangedAt ? text.contentsAreRight : text.packNow}
         action={() => post("packing", {})}
       >
-        <p>{text.packDetail}</p>
+        <p>{order.contentsChangedAt ? text.contentsChanged : text.packDetail}</p>
       </Action>
     ),
-    ship: mayFulfil && isPaid && !isCollected && (
-      <Action
-        title={text.ship}
-        isMain={main === "ship"}
-        successMessage={text.saved}
-        button={text.shipNow}
-        action={ship}
+    makeReady: (
+      <OrReason
+        action={actions.makeReady}
+        title={text.readyNow}
+        reason={obstacleTo(actions.makeReady)}
+        isMain={main === "makeReady"}
       >
-        <ShipmentFields />
+        <Action
+          title={text.readyNow}
+          isMain={main === "makeReady"}
+          successMessage={text.saved}
+          button={text.readyNow}
+          action={({ storeId }) => post("readiness", { storeId })}
+        >
+          <StoreChoice of={order} />
+          <p>{text.readyDetail}</p>
+        </Action>
+      </OrReason>
+    ),
+    handOver: (
+      <OrReason
+        action={actions.handOver}
+        title={text.handOver}
+        reason={obstacleTo(actions.handOver)}
+        isMain={main === "handOver"}
+      >
+        <a class={main === "handOver" ? "button primary" : "button"} href={paths.pickup}>
+          {text.handOver}
+        </a>
+      </OrReason>
+    ),
+    ship: (
+      <OrReason
+        action={actions.ship}
+        title={text.ship}
+        reason={obstacleTo(actions.ship)}
+        isMain={main === "ship"}
+      >
+        <Action
+          title={order.shipment ? text.correctShipment : text.ship}
+          isMain={main === "ship"}
+          successMessage={text.saved}
+          button={order.shipment ? text.saveShipment : text.shipNow}
+          action={ship}
+        >
+          <ShipmentFields of={order.shipment} />
+        </Action>
+      </OrReason>
+    ),
+    deliver: can(actions.deliver) && (
+      <Action
+        title={text.deliverNow}
+        isMain={main === "deliver"}
+        successMessage={text.saved}
+        button={text.deliverNow}
+        action={({ deliveredOn }: Fields<"deliveredOn">) =>
+          recordDelivery(order.id, deliveredOn).then(reload)
+        }
+      >
+        <p>{text.deliverDetail}</p>
+        <DeliveryDateField placedAt={order.placedAt} />
       </Action>
     ),
-    deliver: mayCall("POST /api/orders/{id}/delivery") &&
-      order.status === "SHIPPING" &&
-      !order.refunded && (
-        <Action
-          title={text.deliverNow}
-          isMain={main === "deliver"}
-          successMessage={text.saved}
-          button={text.deliverNow}
-          action={({ deliveredOn }: Fields<"deliveredOn">) =>
-            recordDelivery(order.id, deliveredOn).then(reload)
-          }
-        >
-          <p>{text.deliverDetail}</p>
-          <DeliveryDateField placedAt={order.placedAt} />
-        </Action>
-      ),
-    recordMoney: order.offlinePayment && (
-      <RecordMoney order={order} onChange={reload} isMain={main === "recordMoney"} />
+    releaseHold: can(actions.releaseHold) && (
+      <ReleaseHold order={order} reload={reload} isMain={main === "releaseHold"} />
     ),
+    recordMoney: <RecordMoney order={order} onChange={reload} isMain={main === "recordMoney"} />,
   };
+  const corrections = [
+    [actions.unpack, "packing", text.unpack, text.unpackNow, text.unpackDetail],
+    [
+      actions.undoShipment,
+      "shipment",
+      text.undoShipment,
+      text.undoShipmentNow,
+      text.undoShipmentDetail,
+    ],
+    [
+      actions.undoDelivery,
+      "delivery",
+      text.undoDelivery,
+      text.undoDeliveryNow,
+      text.undoDeliveryDetail,
+    ],
+    [
+      actions.undoReadiness,
+      "readiness",
+      text.undoReadiness,
+      text.undoReadinessNow,
+      text.undoReadinessDetail,
+    ],
+  ] as const;
   return (
     <>
       {main && <Fragment key={main}>{steps[main]}</Fragment>}
-      {(order.hold === "BLOCKED_MAILBOX" || order.hold === "REDIRECTED") &&
-        !hasEnded(order) &&
-        mayCall("POST /api/orders/{id}/clearance") && (
-          <Action
-            title={text.releaseHold}
-            isMain
-            successMessage={text.saved}
-            button={text.releaseHold}
-            action={releaseHold}
-          >
-            <p>
-              {order.hold === "REDIRECTED" ? text.releaseRedirectedDetail : text.releaseHoldDetail}
-            </p>
-            {guestAddress && (
-              <p>
-                {text.guestAddress({
-                  address: `${recipientOf(guestAddress)}, ${placeIn(guestAddress)}`,
-                })}
-              </p>
-            )}
-          </Action>
-        )}
       <MoreActions>
-        {main !== "confirmContents" && steps.confirmContents}
-        {main !== "makeReady" && steps.makeReady}
-        {main !== "handOver" && steps.handOver}
-        {main !== "pack" && steps.pack}
-        {main !== "ship" && steps.ship}
-        {main !== "deliver" && steps.deliver}
-        {mayFulfil && isPaid && (
+        {MAIN_STEPS.map((step) => step !== main && <Fragment key={step}>{steps[step]}</Fragment>)}
+        {isForBench(order) && (
           <a class="button" href={benchOf(order)}>
             {text.checkBottles}
           </a>
         )}
-        {(isSent || (!isCollected && offered?.delivery)) && hasOpenAddress(order) && (
+        {can(actions.changeAddress) && (
           <ChangeAddress order={order} reload={reload} isForStaff Form={Action} />
         )}
-        {mayCall("PUT /api/orders/{id}/delivery-method") && canSwitchMethod(order) && (
-          <SwitchMethod order={order} reload={reload} />
+        <SwitchMethod order={order} reload={reload} />
+        {can(actions.postpone) && <Postpone order={order} reload={reload} />}
+        <AddWines order={order} />
+        {corrections.map(
+          ([action, step, title, button, detail]) =>
+            can(action) && (
+              <Action
+                key={step}
+                title={title}
+                successMessage={text.saved}
+                button={button}
+                action={undo(step)}
+              >
+                <p>{detail}</p>
+              </Action>
+            ),
         )}
-        {mayCall("PUT /api/orders/{id}/postponement") && canPostpone(order) && (
-          <Postpone order={order} reload={reload} />
-        )}
-        {mayCall("POST /api/orders/{id}/additions") &&
-          isPaid &&
-          isSent &&
-          !order.packedAt &&
-          !order.replaces && <AddWines order={order} />}
-        {mayCall("DELETE /api/orders/{id}/packing") && isPaid && order.sentToCellarAt && (
-          <Action
-            title={text.unpack}
-            successMessage={text.saved}
-            button={text.unpackNow}
-            action={undo("packing")}
-          >
-            <p>{text.unpackDetail}</p>
-          </Action>
-        )}
-        {mayCall("POST /api/orders/{id}/shipment") &&
-          order.status === "SHIPPING" &&
-          !order.refunded && (
-            <Action
-              title={text.correctShipment}
-              successMessage={text.saved}
-              button={text.saveShipment}
-              action={ship}
-            >
-              <ShipmentFields of={order.shipment} />
-            </Action>
-          )}
-        {mayCall("DELETE /api/orders/{id}/shipment") &&
-          order.status === "SHIPPING" &&
-          !order.refunded && (
-            <Action
-              title={text.undoShipment}
-              successMessage={text.saved}
-              button={text.undoShipmentNow}
-              action={undo("shipment")}
-            >
-              <p>{text.undoShipmentDetail}</p>
-            </Action>
-          )}
-        {mayCall("DELETE /api/orders/{id}/delivery") && order.status === "DELIVERED" && (
-          <Action
-            title={text.undoDelivery}
-            successMessage={text.saved}
-            button={text.undoDeliveryNow}
-            action={undo("delivery")}
-          >
-            <p>{text.undoDeliveryDetail}</p>
-          </Action>
-        )}
-        {mayCall("DELETE /api/orders/{id}/readiness") && order.status === "READY" && (
-          <Action
-            title={text.undoReadiness}
-            successMessage={text.saved}
-            button={text.undoReadinessNow}
-            action={undo("readiness")}
-          >
-            <p>{text.undoReadinessDetail}</p>
-          </Action>
-        )}
-        {order.hold === "WITHDRAWAL" && mayCall("POST /api/orders/{id}/clearance") && (
-          <Action
-            title={text.releaseWithdrawn}
-            successMessage={text.saved}
-            button={text.releaseHold}
-            action={releaseHold}
-          >
-            <p>{text.releaseWithdrawnDetail}</p>
-          </Action>
-        )}
-        {main !== "recordMoney" && steps.recordMoney}
         <RecordRefund order={order} onChange={reload} />
         <Reinstate order={order} onChange={reload} />
-        {has("SUPPORT") && order.status === "NOTPAYED" && order.fulfilment && (
+        {can(actions.choosePaymentMethod) && order.fulfilment && (
           <PhoneOrderPaymentMethod order={order} reload={reload} />
         )}
-        {mayCall("POST /api/orders/{id}/refunds") &&
-          PAID.includes(order.status) &&
-          (order.hold !== "DISPUTE" || isInquiry) &&
-          order.hold !== "IN_DOUBT" && (
-            <RefundForm order={order} withdrawals={withdrawals} reload={reload} />
-          )}
-        {mayCall("POST /api/orders/{id}/replacements") &&
-          GONE_OUT.includes(order.status) &&
-          !order.hold &&
-          !order.refunded && <ReplacementForm order={order} reload={reload} />}
-        {dueAt && (
+        {can(actions.refund) && (
+          <RefundForm order={order} withdrawals={withdrawals} reload={reload} />
+        )}
+        {can(actions.replace) && <ReplacementForm order={order} reload={reload} />}
+        {can(actions.extendDeadline) && dueAt && (
           <Action
-            title={order.status === "READY" ? text.moreTimeToCollect : text.moreTimeToPay}
+            title={order.pickup ? text.moreTimeToCollect : text.moreTimeToPay}
             button={text.saveDeadline}
             successMessage={text.saved}
             action={giveMoreTime}
@@ -307,7 +227,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
             />
           </Action>
         )}
-        {has("SUPPORT") && ["NOTPAYED", "PREPARING", "READY"].includes(order.status) && (
+        {can(actions.cancel) && (
           <Action
             title={text.cancelOrder}
             successMessage={text.saved}
@@ -315,7 +235,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
             isDangerous
             action={({ reason, message }) => post("cancellation", { reason, message })}
           >
-            <p>{order.status === "NOTPAYED" ? text.cancelUnpaid : text.cancelPaid}</p>
+            <p>{isUnpaid(order) ? text.cancelUnpaid : text.cancelPaid}</p>
             <Reason hint={text.customerRecord.noteHint} />
             <CustomerMessage />
           </Action>
@@ -326,15 +246,30 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
   );
 }
 
-/** The step that takes an order towards its customer, which is the main action of its page. */
-function nextStepOf({ status, fulfilment, packedAt, contentsChangedAt, offlinePayment }: Order) {
-  if (contentsChangedAt) return "confirmContents";
-  if (status === "READY") return "handOver";
-  if (status === "NOTPAYED" && offlinePayment?.method === "AT_PICKUP") return "handOver";
-  if (status === "SHIPPING") return "deliver";
-  if (status !== "PREPARING") return undefined;
-  if (fulfilment?.type !== "DELIVERY") return "makeReady";
-  return packedAt ? "ship" : "pack";
+/** The steps that take an order towards its customer, the most urgent first. */
+const MAIN_STEPS = [
+  "releaseHold",
+  "pack",
+  "handOver",
+  "makeReady",
+  "deliver",
+  "ship",
+  "recordMoney",
+] as const;
+
+type MainStep = (typeof MAIN_STEPS)[number];
+
+/** Returns the page's main action. Some allowed ones are rarely right, and stay in the menu. */
+function mainStepOf(order: Order) {
+  const isUnusual: Partial<Record<MainStep, unknown>> = {
+    releaseHold: order.hold === "WITHDRAWAL" || order.hold === "REVIEW" || hasEnded(order),
+    deliver: order.refunded,
+    ship: order.shipment,
+    recordMoney: !order.offlinePayment?.missing,
+  };
+  return MAIN_STEPS.find(
+    (step) => !isUnusual[step] && (can(order.actions[step]) || obstacleTo(order.actions[step])),
+  );
 }
 
 function ShipmentFields({ of: shipment }: { of?: Shipment | undefined }) {

@@ -1,8 +1,8 @@
 import { useEffect } from "preact/hooks";
-import type { Order } from "../../common/api";
+import type { Order, OrderStatus } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { day, seconds, time } from "../../common/format";
-import { isHeld, hasEnded } from "../../common/orderFacts";
+import { hasEnded } from "../../common/orderFacts";
 import { Parcels } from "../../common/Parcels";
 import { useLoaded } from "../../common/useLoaded";
 import { withElement } from "../../common/withElement";
@@ -20,14 +20,14 @@ import { SagaSection } from "../saga/SagaSection";
 import { waitsFor } from "../saga/SagasPage";
 import { Section } from "../Section";
 import { Since } from "../Since";
-import { isBarredFrom, may, onlyReads } from "../staff";
+import { isBarredFrom, may } from "../staff";
 import { text } from "../text";
 import { Bill } from "./Bill";
 import { Destination } from "./Destination";
 import { Disputes } from "./Disputes";
 import { MoneyEntries } from "./MoneyEntries";
 import { Notes } from "./Notes";
-import { GONE_OUT, PAID, OrderActions } from "./OrderActions";
+import { OrderActions } from "./OrderActions";
 import { Postponed } from "./Postponement";
 import { OrderLink, shortId } from "./OrdersPage";
 import { stateOf } from "./OrderState";
@@ -37,6 +37,9 @@ import { needsStaff, SagaActions } from "./SagaActions";
 import { StaffActions } from "./StaffActions";
 import { Withdrawals } from "./Withdrawals";
 import { orderTexts } from "../../messages/later";
+
+const GONE_OUT: OrderStatus[] = ["COLLECTED", "SHIPPING", "DELIVERED"];
+const PAID: OrderStatus[] = ["PREPARING", "READY", ...GONE_OUT];
 
 const POLL_MILLIS = 3_000;
 const SLOW_POLL_MILLIS = 10_000;
@@ -98,7 +101,7 @@ export function OrderPage({ id }: { id: string }) {
       aside={
         <>
           {it?.stuckReason && <span class="badge warning">{text.isStuck}</span>}
-          {order.data.hold && isHeld(order.data) && (
+          {order.data.hold && order.data.hold !== "POSTPONED" && (
             <span class="badge danger">{text.holdReasons[order.data.hold]}</span>
           )}
           <Postponed order={order.data} />
@@ -109,12 +112,9 @@ export function OrderPage({ id }: { id: string }) {
         </>
       }
       action={
-        !isBarred &&
-        !onlyReads() && (
-          <OrderActions order={order.data} withdrawals={withdrawals} reload={reload}>
-            {it && !needsStaff(it) && sagaActions}
-          </OrderActions>
-        )
+        <OrderActions order={order.data} withdrawals={withdrawals} reload={reload}>
+          {it && !needsStaff(it) && sagaActions}
+        </OrderActions>
       }
     >
       {order.data.hold && may("pos") && <ShortNotice orderId={id} />}

@@ -1,4 +1,5 @@
 import { useRef, useState } from "preact/hooks";
+import { applies, can } from "../../common/actions";
 import type { Order, OrderStatus } from "../../common/api";
 import { apiPath, type ParametersOf } from "../../common/apiPath";
 import { ConfirmButton } from "../../common/ConfirmButton";
@@ -12,7 +13,7 @@ import { call, get, RejectedError, type Problem } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { download, downloadBy } from "../download";
-import { allOrders, benchOf, isReadyToFulfil } from "../packing/orders";
+import { allOrders, benchOf, isForBench } from "../packing/orders";
 import { Steps } from "../packing/Steps";
 import { Rows, type Column } from "../Rows";
 import { Since } from "../Since";
@@ -115,21 +116,20 @@ export function PackingPage() {
     title: text.pack,
     cell: (row, update, isOver) => {
       const order = changed[row.id] ?? row;
-      if (isOver || !isReadyToFulfil(order)) return null;
+      if (isOver) return null;
       const markPacked = () => attempt(row.id, async () => update(await pack(row)));
       return (
         <div class="row">
-          {mayCall("POST /api/orders/{id}/packing") && (
+          {isForBench(order) && (
             <a class="button" href={benchOf(row)}>
               {text.checkBottles}
             </a>
           )}
           {order.contentsChangedAt ? (
             <span class="badge warning">{text.contentsChangedBadge}</span>
-          ) : row.packedAt ? (
+          ) : row.displayStatus === "PACKED" && !order.shipment ? (
             <span class="badge success">{text.packed}</span>
           ) : (
-            mayCall("POST /api/orders/{id}/packing") &&
             isToPack(order) && (
               <button
                 class="button"
@@ -176,15 +176,16 @@ export function PackingPage() {
           {
             title: isPickupOnly ? text.action : text.trackingNumber,
             cell: (row, _, isOver) => {
-              const { id, status, shipment, hold, refunded } = changed[row.id] ?? row;
+              const { id, status, shipment, hold, refunded, actions } = changed[row.id] ?? row;
               if (refunded) return <span class="badge ended">{text.orderRefunded}</span>;
               if (shipment) return `${shipment.carrier} ${numbersOf(shipment).join(", ")}`;
               if (hold === POSTPONED) return <Postponed order={changed[row.id] ?? row} />;
               if (hold) return <span class="badge danger">{text.holdReasons[hold]}</span>;
               if (status !== "PREPARING") return changed[id] && text.orderStates[status];
               if (isOver && !numbers[id]) return <Gone id={id} />;
-              if (!mayCall("POST /api/orders/{id}/packing")) return null;
-              return isPickupOnly || row.fulfilment?.type === "PICKUP" ? (
+              // Staff can type the numbers of a parcel that has yet to be marked as packed.
+              if (!applies(actions.ship) && !applies(actions.makeReady)) return null;
+              return !applies(actions.ship) ? (
                 <button
                   class="button"
                   type="button"
@@ -254,12 +255,7 @@ export function PackingPage() {
 }
 
 /** An order whose contents have changed is left out, because its bottles must be checked again. */
-const isToPack = ({ status, fulfilment, packedAt, hold, contentsChangedAt }: Order) =>
-  status === "PREPARING" &&
-  fulfilment?.type === "DELIVERY" &&
-  !packedAt &&
-  !hold &&
-  !contentsChangedAt;
+const isToPack = ({ actions, contentsChangedAt }: Order) => can(actions.pack) && !contentsChangedAt;
 
 const pack = ({ id }: Order) =>
   retryWhenLimited(() => call("POST", apiPath("/api/orders/{id}/packing", { id })));

@@ -1,4 +1,6 @@
 import { useEffect, useRef, useState } from "preact/hooks";
+import { obstacleTo } from "./OrReason";
+import { can, isBlockedBy } from "../../common/actions";
 import type { Order, Store } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
@@ -125,6 +127,8 @@ function HandOver({ order: found, code, stores }: HandOverProps) {
   useEffect(() => void (code || form.current?.focus()), []);
   const { id } = order;
   const amount = order.offlinePayment?.missing ?? 0;
+  const step = order.actions.handOver;
+  const needsCheck = isBlockedBy(step, "CONTENTS_CHANGED");
   const [isDone, setDone] = useState(false);
   const { isBusy, problem, run } = useAction();
   const customer = useLoaded(
@@ -139,7 +143,7 @@ function HandOver({ order: found, code, stores }: HandOverProps) {
     };
     const collect = () => call("POST", apiPath("/api/orders/{id}/collection", { id }), { body });
     void run(async () => {
-      if (order.contentsChangedAt) await call("POST", apiPath("/api/orders/{id}/packing", { id }));
+      if (needsCheck) await call("POST", apiPath("/api/orders/{id}/packing", { id }));
       try {
         // After a payment, the shop may need a moment to confirm the bottles.
         await (amount > 0 ? retryWhileUnavailable(collect) : collect());
@@ -166,6 +170,13 @@ function HandOver({ order: found, code, stores }: HandOverProps) {
         </p>
       ) : (
         <form class="stack" ref={form} tabIndex={-1} onSubmit={handOver}>
+          {!can(step) && !needsCheck && !problem && (
+            <p class="notice danger">
+              {order.hold
+                ? text.holdReasons[order.hold]
+                : (obstacleTo(step) ?? text.offline.keepWine)}
+            </p>
+          )}
           {!code && <p class="notice warning">{text.withoutCodeDetail}</p>}
           {amount > 0 && (
             <>
@@ -175,7 +186,7 @@ function HandOver({ order: found, code, stores }: HandOverProps) {
               <MeansChoice />
             </>
           )}
-          {order.contentsChangedAt && (
+          {needsCheck && (
             <>
               <p class="notice warning">{text.contentsChanged}</p>
               <label class="check">

@@ -2,16 +2,12 @@ import type { Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Field, type Fields } from "../../common/Field";
 import { date } from "../../common/format";
-import { isUnpaid } from "../../common/orderFacts";
 import { call } from "../../common/session";
 import { Action } from "../Action";
 import { text } from "../text";
 import { daysAfter, minuteOf, thisMinute } from "../timeInput";
 
 const words = text.postponement;
-
-export const canPostpone = (order: Order) =>
-  (order.status === "PREPARING" || isUnpaid(order)) && order.fulfilment?.type !== "PICKUP";
 
 export const Postponed = ({ order: { postponedUntil } }: { order: Order }) =>
   postponedUntil ? (

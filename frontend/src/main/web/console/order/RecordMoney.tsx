@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { can, isBlockedBy } from "../../common/actions";
 import type { Api, Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import type { Fields } from "../../common/Field";
@@ -22,6 +23,7 @@ export function RecordMoney({ order, onChange, isMain = false }: Props) {
   // The field begins empty, so that staff type what has arrived and not what should have.
   const [input, setInput] = useState("");
   const record = useEntry("RECEIVED", { order, onChange });
+  if (!can(order.actions.recordMoney)) return null;
   const { method, missing } = order.offlinePayment!;
   const warning = input && warningOf(order, amountOf(input));
   return (
@@ -62,13 +64,14 @@ export function RecordRefund({ order, onChange }: Props) {
   const record = useEntry("REPAID", { order, onChange });
   const surplus = order.offlinePayment?.surplus;
   if (!surplus) return null;
-  if (order.offlinePayment?.entries?.some((it) => it.reversedOn && !it.withdrawnBy)) {
+  if (isBlockedBy(order.actions.recordRepayment, "ORDER_ON_HOLD")) {
     return (
       <DialogButton title={words.recordManualRefund}>
         <p class="notice warning">{words.reversal.noRefund}</p>
       </DialogButton>
     );
   }
+  if (!can(order.actions.recordRepayment)) return null;
   return (
     <Action
       title={words.recordManualRefund}
@@ -93,16 +96,10 @@ export function RecordRefund({ order, onChange }: Props) {
   );
 }
 
-/** Whether the order has lapsed for want of its money, or was rejected when it took such money over. */
-const canBeReinstated = ({ status, paymentDueAt, offlinePayment }: Order) =>
-  !!offlinePayment &&
-  !offlinePayment.reinstatedAs &&
-  (status === "TIMEOUT" || (!!offlinePayment.surplus && !paymentDueAt));
-
 /** Records money that has come too late, unless it is recorded, and fills the order with it. */
 export function Reinstate({ order, onChange }: Props) {
   const [entryId] = useState(newId);
-  if (!canBeReinstated(order)) return null;
+  if (!can(order.actions.reinstate)) return null;
   const { id, total } = order;
   const { method, surplus } = order.offlinePayment!;
   const missing = total - surplus;

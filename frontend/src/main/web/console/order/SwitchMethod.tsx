@@ -1,7 +1,7 @@
+import { can } from "../../common/actions";
 import { AddressFields } from "../../common/AddressFields";
 import type { Address, Api, Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
-import { isHeld } from "../../common/orderFacts";
 import type { Fields } from "../../common/Field";
 import { money } from "../../common/format";
 import { localized } from "../../common/language";
@@ -13,25 +13,18 @@ import { text } from "../text";
 
 const words = text.switchMethod;
 
-export const canSwitchMethod = ({ status, fulfilment, packedAt, hold, offlinePayment }: Order) =>
-  ["PREPARING", "READY"].includes(status) &&
-  !!fulfilment &&
-  !packedAt &&
-  !isHeld({ hold }) &&
-  offlinePayment?.method !== "AT_PICKUP";
-
-/** Switches a paid order from delivery to pick-up or back, if the shop offers the other method. */
+/** Switches a paid order from delivery to pick-up or back, if the order allows that. */
 export function SwitchMethod({ order, reload }: { order: Order; reload: () => Promise<void> }) {
   const isSent = order.fulfilment?.type === "DELIVERY";
-  const stores = useLoaded(isSent ? "/api/stores" : undefined).data ?? [];
-  const offered = useLoaded(isSent ? undefined : "/api/fulfilment").data;
+  const isAllowed = can(isSent ? order.actions.switchToPickup : order.actions.switchToDelivery);
+  const stores = useLoaded(isAllowed && isSent ? "/api/stores" : undefined).data ?? [];
   const switchTo = async (body: Api["NewFulfilment"]) => {
     await call("PUT", apiPath("/api/orders/{id}/delivery-method", { id: order.id }), { body });
     await reload();
   };
   const form = { title: words.title, successMessage: text.saved };
 
-  if (isSent ? stores.length === 0 : !offered?.delivery) return null;
+  if (!isAllowed || (isSent && stores.length === 0)) return null;
   return isSent ? (
     <Action
       {...form}

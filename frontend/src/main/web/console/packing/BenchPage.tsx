@@ -1,4 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
+import { stateOf } from "../order/OrderState";
+import { obstacleTo } from "../order/OrReason";
+import { can, isBlockedBy } from "../../common/actions";
 import type { Order, Wine } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
@@ -14,9 +17,8 @@ import { CarrierField } from "../order/CarrierField";
 import { shortId, winesOf } from "../order/OrdersPage";
 import paths from "../paths.json";
 import { Section } from "../Section";
-import { mayCall } from "../staff";
 import { text } from "../text";
-import { benchOf, isReadyToFulfil, nextOf, slipOf, WAITING } from "./orders";
+import { benchOf, isForBench, nextOf, slipOf, WAITING } from "./orders";
 import { Recipient } from "./Recipient";
 import { ScanField } from "./ScanField";
 import { useTitles } from "../order/lineTitles";
@@ -50,7 +52,7 @@ export function BenchPage({ id }: { id: string }) {
    * state.
    */
   const post = (...step: Step) => void action.run(() => takeStep(id, ...step).finally(reload));
-  const isOpen = isReadyToFulfil(order);
+  const isOpen = isForBench(order);
   return (
     <Board
       title={text.packOrder({ id: shortId(id) })}
@@ -63,7 +65,7 @@ export function BenchPage({ id }: { id: string }) {
       }
     >
       <Section title={isOpen ? text.intoTheBox : winesOf(order)} span={7}>
-        {isOpen && mayCall("POST /api/orders/{id}/packing") ? (
+        {isOpen ? (
           // If a refund changes the lines during packing, the count of bottles starts again.
           <Packing
             key={order.lines.map((it) => `${it.productId} ${it.quantity}`).join()}
@@ -90,13 +92,11 @@ function Packing({ order, post, isBusy }: Props) {
   const [counts, setCounts] = useState<Record<string, number>>({});
   const wines = useWines(order);
   const titleOf = useTitles(order.lines);
-  const offered = useLoaded("/api/fulfilment").data;
-  const deliveryMethod = order.fulfilment?.type;
+  const { pack, makeReady, ship } = order.actions;
+  const obstacle = obstacleTo(ship) ?? obstacleTo(makeReady);
   const isComplete = order.lines.every((line) => counts[line.productId] === line.quantity);
   useEffect(() => {
-    const isToConfirm =
-      order.contentsChangedAt || (deliveryMethod === "DELIVERY" && !order.packedAt);
-    if (isComplete && isToConfirm) post("packing");
+    if (isComplete && can(pack)) post("packing");
   }, [isComplete]);
 
   const count = (code: string) => {
@@ -140,11 +140,12 @@ function Packing({ order, post, isBusy }: Props) {
           </li>
         ))}
       </ul>
-      {!isComplete && (!order.packedAt || order.contentsChangedAt) ? (
+      {!isComplete && !isBlockedBy(pack, "NO_EFFECT") ? (
         <p class="soft">{text.tickFirst}</p>
       ) : (
         <>
-          {(deliveryMethod ? deliveryMethod === "PICKUP" : offered?.pickup) && (
+          {obstacle && !can(pack) && <p class="notice warning">{obstacle}</p>}
+          {can(makeReady) && (
             <div class="row">
               <button
                 class="button primary"
@@ -156,7 +157,7 @@ function Packing({ order, post, isBusy }: Props) {
               <span>{text.readyDetail}</span>
             </div>
           )}
-          {(deliveryMethod ? order.packedAt : offered?.delivery) && (
+          {can(ship) && !can(pack) && (
             <ShipForm order={order} post={post} isBusy={isBusy} isFocused={isComplete} />
           )}
         </>
@@ -238,24 +239,25 @@ function ShipForm({ order, post, isBusy, isFocused }: Props & { isFocused: boole
   );
 }
 
+/** Says why bottles that may already be picked must not leave the shop. */
+function stopOf({ status, hold, actions: { pack } }: Order) {
+  if (status === "CANCELLED") return text.cancelledMeanwhile;
+  if (hold && status === "PREPARING") return text.holdReasons[hold];
+  // Another order of the box is on hold.
+  if (isBlockedBy(pack, "ORDER_ON_HOLD")) return text.problems.ORDER_ON_HOLD;
+  return isBlockedBy(pack, "OWN_ORDER") ? text.problems.OWN_ORDER : undefined;
+}
+
 /** Explains why there is nothing to pack, and links to the next order. */
 function Outcome({ order }: { order: Order }) {
-  const { status, hold, shipment, refunded } = order;
   const waiting = useWaiting();
-  const isStopped = status === "CANCELLED" || (hold && status === "PREPARING");
+  const stop = stopOf(order);
   return (
     <>
-      <p class={`notice ${isStopped ? "danger" : "success"}`} role={isStopped ? "alert" : "status"}>
-        {status === "CANCELLED"
-          ? text.cancelledMeanwhile
-          : hold && isStopped
-            ? text.holdReasons[hold]
-            : text.orderIs({
-                id: shortId(order.id),
-                state: refunded ? text.orderRefunded : text.orderStates[status],
-              })}
+      <p class={`notice ${stop ? "danger" : "success"}`} role={stop ? "alert" : "status"}>
+        {stop ?? text.orderIs({ id: shortId(order.id), state: stateOf(order) })}
       </p>
-      {shipment && <Parcels of={shipment} />}
+      {order.shipment && <Parcels of={order.shipment} />}
       <Skipped waiting={waiting} after={order} />
       <div class="row">
         <Next waiting={waiting} after={order} label={text.nextOrder} look="primary" />

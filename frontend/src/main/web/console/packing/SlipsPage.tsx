@@ -17,7 +17,7 @@ import { shortId } from "../order/OrdersPage";
 import paths from "../paths.json";
 import { text } from "../text";
 import { Barcode } from "./Barcode";
-import { allOrders, isReadyToFulfil } from "./orders";
+import { allOrders } from "./orders";
 import { Recipient } from "./Recipient";
 import { lineTitleOf, loadTitles } from "../order/lineTitles";
 import { loadBox, withBox, type Box } from "./box";
@@ -70,6 +70,8 @@ async function printSlips() {
   print();
 }
 
+const needsSlip = ({ status, hold }: Order) => status === "PREPARING" && !hold;
+
 /**
  * Loads orders, names and stores together, so that no slip can be printed without its customer's
  * name.
@@ -77,7 +79,7 @@ async function printSlips() {
 async function load(query: URLSearchParams): Promise<Slips> {
   const chosen = query.get("order");
   const search = { scope: "all", status: "PREPARING", q: query.get("q") ?? "" } as const;
-  const found = chosen ? [{ id: chosen }] : (await allOrders(search)).filter(isReadyToFulfil);
+  const found = chosen ? [{ id: chosen }] : (await allOrders(search)).filter(needsSlip);
   const orders: Order[] = [];
   const boxes = new Map<string, Box>();
   const printed = new Set<string>();
@@ -87,7 +89,7 @@ async function load(query: URLSearchParams): Promise<Slips> {
     const order = await retryWhenLimited(() =>
       call("POST", apiPath("/api/orders/{id}/packing-slip", { id })),
     );
-    if (!chosen && !isReadyToFulfil(order)) continue;
+    if (!chosen && !needsSlip(order)) continue;
     const box = await loadBox(order);
     box.together.forEach(({ id }) => printed.add(id));
     boxes.set(order.id, box);

@@ -16,10 +16,7 @@ export async function loadBox(order: Order): Promise<Box> {
   return path ? retryWhenLimited(() => get(path)) : ALONE;
 }
 
-/**
- * Returns the order with the lines of all orders in its box merged into it. The result counts as
- * packed only if all those orders are packed.
- */
+/** Returns the order with the lines of all orders in its box merged into it. */
 export function withBox(order: Order, { together }: Box): Order {
   const lines = new Map<string, Order["lines"][number]>();
   for (const line of [order, ...together].flatMap((it) => it.lines)) {
@@ -27,7 +24,5 @@ export function withBox(order: Order, { together }: Box): Order {
     lines.set(line.productId, { ...line, quantity: before + line.quantity });
   }
   const cases = [order, ...together].flatMap((it) => it.cases ?? []);
-  const whole: Order = { ...order, lines: [...lines.values()], cases };
-  if (together.some(({ packedAt }) => !packedAt)) delete whole.packedAt;
-  return whole;
+  return { ...order, lines: [...lines.values()], cases };
 }

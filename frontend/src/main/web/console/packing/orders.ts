@@ -1,3 +1,4 @@
+import { applies, isBlockedBy } from "../../common/actions";
 import type { Order } from "../../common/api";
 import { apiPath, type ParametersOf } from "../../common/apiPath";
 import { retryWhenLimited } from "../../common/retryWhenLimited";
@@ -7,7 +8,12 @@ export const benchOf = ({ id }: Order) => `/console/packing/${id}`;
 
 export const slipOf = ({ id }: Order) => `/console/packing/slips?order=${id}`;
 
-export const isReadyToFulfil = ({ status, hold }: Order) => status === "PREPARING" && !hold;
+/** Whether the reader has bottles to pick for this order, and nothing holds it back. */
+export const isForBench = ({ actions: { pack, makeReady, ship }, shipment }: Order) =>
+  !shipment &&
+  [pack, makeReady, ship].some(
+    (it) => applies(it) && !isBlockedBy(it, "ORDER_ON_HOLD", "OWN_ORDER"),
+  );
 
 /** All orders that a search finds, page after page. */
 export async function allOrders(search: ParametersOf<"/api/orders">): Promise<Order[]> {
@@ -25,7 +31,7 @@ export async function allOrders(search: ParametersOf<"/api/orders">): Promise<Or
  * the next one in the list.
  */
 export function nextOf(waiting: Order[], current?: Order): Order | undefined {
-  const others = waiting.filter((it) => isReadyToFulfil(it) && it.id !== current?.id);
+  const others = waiting.filter((it) => isForBench(it) && it.id !== current?.id);
   const later = others.filter((it) => !current || it.placedAt > current.placedAt);
   return [...later, ...others].find((it) => !it.packedAt) ?? later[0];
 }

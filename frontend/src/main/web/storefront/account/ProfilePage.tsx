@@ -206,12 +206,12 @@ const SetPassword = ({ email, ...summary }: { title: string; state: string; emai
   </Change>
 );
 
-const TO_COME: Order["status"][] = ["PREPARING", "READY", "SHIPPING"];
+const TO_COME: Order["displayStatus"][] = ["PREPARING", "PACKED", "ON_HOLD", "READY", "SHIPPING"];
 
 /** Lists the orders that the user has paid for but not yet received. */
 function StillToCome() {
   const { data } = useLoaded(apiPath("/api/orders", { size: 100 }));
-  const orders = data?.content.filter((it) => TO_COME.includes(it.status) && !it.refunded) ?? [];
+  const orders = data?.content.filter((it) => TO_COME.includes(it.displayStatus)) ?? [];
   if (orders.length === 0) return null;
   return (
     <>
@@ -224,7 +224,7 @@ function StillToCome() {
                 .map(({ title }) => title)
                 .join(", ")}
             </a>
-            : {orderTexts.orders.statuses[order.status]}
+            : {orderTexts.orders.statuses[order.displayStatus]}
           </li>
         ))}
       </ul>

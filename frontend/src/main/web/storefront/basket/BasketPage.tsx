@@ -67,9 +67,7 @@ function OrderedBasket({ orderId, lines }: { orderId: string; lines: BasketLine[
           <a class="button primary" href={`/orders/${order.id}`}>
             {text.toPayment}
           </a>
-          {order.status === "NOTPAYED" && (
-            <CancelButton order={order} reload={reload} label={messages.status.cancel} />
-          )}
+          <CancelButton order={order} reload={reload} label={messages.status.cancel} />
         </div>
       </StatusPanel>
       <BasketLines lines={lines} order={order} />

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
+import { can } from "../../common/actions";
 import { announce } from "../../common/announce";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
 import { Failure } from "../../common/Failure";
@@ -87,7 +88,7 @@ export function AwaitingPayment({
         <>
           {choices.fields}
           {/* Even an order with free delivery can earn the first order's delivery back. */}
-          {!order.boxId && choices.isDelivery && (
+          {can(order.actions.joinBox) && !order.boxId && choices.isDelivery && (
             <AddToBox order={order} reload={reload} isFolded={title !== undefined} />
           )}
           {canPayOffline ? (
@@ -103,9 +104,7 @@ export function AwaitingPayment({
         </>
       )}
       <div class="row">
-        {seconds <= OFFERS_MORE_TIME && !order.saleId && !order.graceEndsAt && (
-          <MoreTimeButton order={order} reload={reload} />
-        )}
+        {seconds <= OFFERS_MORE_TIME && <MoreTimeButton order={order} reload={reload} />}
         <CancelButton order={order} reload={reload} label={messages.status.cancel} />
       </div>
       <BuyerRights

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
+import { can, isBlockedBy } from "../../common/actions";
 import { apiPath } from "../../common/apiPath";
 import { placeIn } from "../../common/address";
 import type { Order } from "../../common/api";
@@ -8,27 +9,11 @@ import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { delivery } from "../../messages/later";
-import { isHeld, numberOf } from "../../common/orderFacts";
+import { numberOf } from "../../common/orderFacts";
 import type { OrderProps } from "./OrderProps";
 import { useDraft } from "../checkoutDraft";
 
 const text = delivery.box;
-
-const canTakeMore = ({
-  id,
-  status,
-  fulfilment,
-  sentToCellarAt,
-  hold,
-  replaces,
-  boxId = id,
-}: Order) =>
-  status === "PREPARING" &&
-  fulfilment?.address &&
-  !sentToCellarAt &&
-  !isHeld({ hold }) &&
-  !replaces &&
-  boxId === id;
 
 export const addToBox = ({ id }: Order, firstId: string) =>
   call("PUT", apiPath("/api/orders/{id}/box", { id }), { body: { orderId: firstId } });
@@ -38,20 +23,16 @@ function useOpenBoxes(isNeeded: boolean) {
   const { data } = useLoaded(
     isNeeded ? apiPath("/api/orders", { status: "PREPARING" }) : undefined,
   );
-  const [full, setFull] = useState<string[]>([]);
-  return {
-    open: data?.content.filter((it) => canTakeMore(it) && !full.includes(it.id)),
-    onFull: ({ id }: Order) => setFull((ids) => [...ids, id]),
-  };
+  return data?.content.filter(({ actions }) => can(actions.addWines));
 }
 
 /** Returns the id of the order to which the checkout adds the new one, and the fields to choose it. */
 export function useBoxChoice(isPossible: boolean) {
-  const { open, onFull } = useOpenBoxes(isPossible);
+  const open = useOpenBoxes(isPossible);
   const [picked, pick] = useDraft("box");
   const offered = (isPossible && open) || [];
   const fields = offered.map((first) => (
-    <Offer key={first.id} first={first} onFull={onFull}>
+    <Offer key={first.id} first={first}>
       <label class="check">
         <input
           type="checkbox"
@@ -73,7 +54,7 @@ export function useBoxChoice(isPossible: boolean) {
  */
 export function AddToBox({ order, reload, isFolded }: OrderProps & { isFolded: boolean }) {
   const [isRequested, setRequested] = useState(false);
-  const { open, onFull } = useOpenBoxes(isRequested || !isFolded);
+  const open = useOpenBoxes(isRequested || !isFolded);
   const { isBusy, problem, run } = useAction();
   const add = ({ id }: Order) => run(() => addToBox(order, id).then(reload));
   return (
@@ -87,7 +68,7 @@ export function AddToBox({ order, reload, isFolded }: OrderProps & { isFolded: b
       )}
       {isRequested && open?.length === 0 && <p role="status">{text.none}</p>}
       {open?.map((first) => (
-        <Offer key={first.id} first={first} onFull={onFull}>
+        <Offer key={first.id} first={first}>
           <div class="row">
             <button
               class="button"
@@ -105,17 +86,7 @@ export function AddToBox({ order, reload, isFolded }: OrderProps & { isFolded: b
   );
 }
 
-type OfferProps = { first: Order; onFull: (first: Order) => void; children: ComponentChildren };
-
-/** An order that already has a box is offered only once it is known that the box has room. */
-function Offer({ first, onFull, children }: OfferProps) {
-  const box = useLoaded(
-    first.boxId ? apiPath("/api/orders/{id}/box", { id: first.id }) : undefined,
-  ).data;
-  useEffect(() => {
-    if (box?.full) onFull(first);
-  }, [box?.full]);
-  if (first.boxId && (!box || box.full)) return null;
+function Offer({ first, children }: { first: Order; children: ComponentChildren }) {
   return (
     <div class="notice stack">
       <p>{text.offer({ order: numberOf(first), place: placeIn(first.fulfilment!.address!) })}</p>
@@ -148,10 +119,10 @@ export function InBox({ order, reload }: OrderProps) {
           </>
         ))}
       </p>
-      {order.boxId === order.id && order.status === "PREPARING" && (
+      {isBlockedBy(order.actions.cancel, "HAS_ADDED_ORDERS") && (
         <p class="soft">{text.cancelOthersFirst}</p>
       )}
-      {isUnpaid && (
+      {can(order.actions.chooseFulfilment) && (
         <p>
           <button class="link" type="button" onClick={() => void run(leave)}>
             {text.leave}

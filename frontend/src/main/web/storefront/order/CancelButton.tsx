@@ -1,11 +1,12 @@
 import { useState } from "preact/hooks";
+import { can } from "../../common/actions";
 import { messages } from "../../messages";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { cancel, isPaid } from "./cancel";
 import { CancellationRefund } from "./CancellationRefund";
 import type { OrderProps } from "./OrderProps";
 
-/** Cancels the whole order. */
+/** Cancels the whole order, if it allows that. */
 export function CancelButton({
   label,
   large,
@@ -14,6 +15,7 @@ export function CancelButton({
   const [isOpen, setOpen] = useState(false);
   const [isReady, onReady] = useState(false);
   const text = messages.cancel;
+  if (!can(props.order.actions.cancel)) return null;
   return (
     <ConfirmButton
       label={label}

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
+import { applies, can } from "../../common/actions";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { orderTexts } from "../../messages/later";
@@ -17,15 +18,13 @@ import type { OrderProps } from "./OrderProps";
 import { ReduceLineButton } from "./ReduceLineButton";
 
 /** Loads the returns of an order, unless its customer can simply cancel it. */
-export function useWithdrawals({ id, status, sentToCellarAt, boxId, hold, updatedAt }: Order) {
-  const applies =
-    ["SHIPPING", "DELIVERED", "COLLECTED"].includes(status) ||
-    (status === "PREPARING" && (sentToCellarAt || boxId)) ||
-    (hold === "WITHDRAWAL" && status !== "CANCELLED");
-  const loaded = useLoaded(applies ? apiPath("/api/orders/{id}/withdrawals", { id }) : undefined);
+export function useWithdrawals({ id, actions, boxId, hold, updatedAt }: Order) {
+  const isNeeded =
+    applies(actions.withdraw) && (!can(actions.cancel) || !!boxId || hold === "WITHDRAWAL");
+  const loaded = useLoaded(isNeeded ? apiPath("/api/orders/{id}/withdrawals", { id }) : undefined);
   // Staff may decide on a request while the page is open.
-  useEffect(() => void (applies && loaded.reload()), [updatedAt]);
-  return applies ? loaded : { ...loaded, data: undefined };
+  useEffect(() => void (isNeeded && loaded.reload()), [updatedAt]);
+  return isNeeded ? loaded : { ...loaded, data: undefined };
 }
 
 type Props = OrderProps & { line: OrderLine; of: Loaded<Withdrawals> };
@@ -104,7 +103,8 @@ const requestedOf = (line: OrderLine, { withdrawals }: Withdrawals) =>
 
 /** Returns the units of a line for which the customer can still request a return. */
 export function returnableUnits(order: Order, line: OrderLine, of?: Withdrawals): number {
-  if (!of || isPast(of.lateRequestsUntil) || order.refunded || order.replaces) return 0;
+  // A return would refund nothing once all the money is back.
+  if (!of || !can(order.actions.withdraw) || order.refunded) return 0;
   return line.quantity - requestedOf(line, of).reduce((sum, { quantity }) => sum + quantity, 0);
 }
 

@@ -4,14 +4,11 @@ import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { Change } from "../../common/Change";
 import { call } from "../../common/session";
-import { useLoaded } from "../../common/useLoaded";
 import { AddressFields } from "../../common/AddressFields";
 import type { OrderProps } from "./OrderProps";
 
 /** Asks for the address of an order that needed no payment, if the shop offers only delivery. */
 export function MissingAddress({ order, reload }: OrderProps) {
-  const offered = useLoaded(order.fulfilment ? undefined : "/api/fulfilment").data;
-  if (order.fulfilment || !offered || offered.pickup) return null;
   const text = messages.fulfilment;
   return (
     <Change

@@ -1,3 +1,4 @@
+import { can, isBlockedBy } from "../../common/actions";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { announce } from "../../common/announce";
@@ -20,6 +21,9 @@ export function MoreTimeButton({ order, reload }: OrderProps) {
       announce(text.detail({ due: deadline(later.paymentDueAt!) }));
       await reload();
     });
+  const { extendPayment } = order.actions;
+  // The rejection of an unconfirmed address offers to resend the confirmation link.
+  if (!can(extendPayment) && !isBlockedBy(extendPayment, "EMAIL_NOT_CONFIRMED")) return null;
   return (
     <>
       <button class="button large" type="button" aria-disabled={isBusy} onClick={extend}>

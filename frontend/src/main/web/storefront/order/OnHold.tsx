@@ -14,11 +14,9 @@ export function OnHold({ order, reload }: OrderProps) {
   return (
     <StatusPanel title={title}>
       <p>{detail}</p>
-      {!order.sentToCellarAt && (
-        <div class="row">
-          <CancelButton order={order} reload={reload} label={messages.status.cancel} />
-        </div>
-      )}
+      <div class="row">
+        <CancelButton order={order} reload={reload} label={messages.status.cancel} />
+      </div>
     </StatusPanel>
   );
 }

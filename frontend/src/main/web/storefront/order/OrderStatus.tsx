@@ -1,6 +1,8 @@
+import { orderTexts } from "../../messages/later";
+import { Withdrawn } from "./Withdrawn";
+import { can } from "../../common/actions";
 import type { Refund, TimelineEntry } from "../../common/api";
 import { longDay, ordinalEnding, time } from "../../common/format";
-import { isHeld } from "../../common/orderFacts";
 import { Parcels } from "../../common/Parcels";
 import type { Problem } from "../../common/session";
 import { messages } from "../../messages";
@@ -26,32 +28,41 @@ type Props = OrderProps & {
 /** The status of an order, and what its customer can do. */
 export function OrderStatus({ order, entries, refunds = [], reload, title, problem }: Props) {
   const text = messages.status;
-  if (isHeld(order) && (order.status === "PREPARING" || order.status === "READY")) {
-    return <OnHold order={order} reload={reload} />;
-  }
-  if (order.refunded) {
-    return (
-      <StatusPanel title={text.refunded.title} settled>
-        {refunds.every(({ state }) => state === "REFUNDED") && <p>{text.refunded.detail}</p>}
-      </StatusPanel>
-    );
-  }
-  switch (order.status) {
+  const payment = order.offlinePayment ? (
+    <PaymentInstructions
+      key={order.offlinePayment.method}
+      order={order}
+      reload={reload}
+      problem={problem}
+    />
+  ) : (
+    <AwaitingPayment order={order} reload={reload} title={title} problem={problem} />
+  );
+  switch (order.displayStatus) {
+    case "ON_HOLD":
+      return <OnHold order={order} reload={reload} />;
+    case "WITHDRAWN":
+      // Anybody can send the withdrawal form, so it does not keep the customer from paying.
+      return can(order.actions.pay) ? (
+        <>
+          <p class="notice warning">{orderTexts.withdrawn.unpaid}</p>
+          {payment}
+        </>
+      ) : (
+        <Withdrawn order={order} reload={reload} />
+      );
+    case "REFUNDED":
+      return (
+        <StatusPanel title={text.refunded.title} settled>
+          {refunds.every(({ state }) => state === "REFUNDED") && <p>{text.refunded.detail}</p>}
+        </StatusPanel>
+      );
     case "PENDING":
       return <InProgress {...text.deciding} />;
     case "PAYING":
       return <InProgress {...text.paying} />;
     case "NOTPAYED":
-      return order.offlinePayment ? (
-        <PaymentInstructions
-          key={order.offlinePayment.method}
-          order={order}
-          reload={reload}
-          problem={problem}
-        />
-      ) : (
-        <AwaitingPayment order={order} reload={reload} title={title} problem={problem} />
-      );
+      return payment;
     case "BACKORDERED": {
       const position = order.position ?? 1;
       return (
@@ -68,21 +79,20 @@ export function OrderStatus({ order, entries, refunds = [], reload, title, probl
       );
     }
     case "PREPARING":
+    case "PACKED":
       return (
         <StatusPanel title={text.preparing.title} settled>
           {!order.postponedUntil && (
             <p>{text.preparing.detail({ isPickup: order.fulfilment?.type === "PICKUP" })}</p>
           )}
-          {!order.fulfilment && <MissingAddress order={order} reload={reload} />}
+          {can(order.actions.chooseFulfilment) && <MissingAddress order={order} reload={reload} />}
           <div class="row">
             {order.fulfilment && (
               <a class="button primary" href="/">
                 {text.otherWines}
               </a>
             )}
-            {!order.sentToCellarAt && (
-              <CancelButton order={order} reload={reload} label={text.cancelPaid} />
-            )}
+            <CancelButton order={order} reload={reload} label={text.cancelPaid} />
           </div>
         </StatusPanel>
       );

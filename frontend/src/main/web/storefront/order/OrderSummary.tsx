@@ -1,11 +1,12 @@
 import type { ComponentChildren } from "preact";
+import { can, isBlockedBy } from "../../common/actions";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { delivery, offerTexts, orderTexts } from "../../messages/later";
 import { placeIn, recipientOf } from "../../common/address";
 import type { Order, Refund, Wine } from "../../common/api";
 import { type BoughtLine, isNothingKept, sumOf } from "../../common/bought";
-import { ChangeAddress, hasOpenAddress } from "../../common/ChangeAddress";
+import { ChangeAddress } from "../../common/ChangeAddress";
 import { amount, longDay, money, time } from "../../common/format";
 import { localized } from "../../common/language";
 import { Label } from "../../common/pictures";
@@ -16,7 +17,7 @@ import { useLoaded } from "../../common/useLoaded";
 import { IncludedVat } from "../IncludedVat";
 import { CancelCaseButton } from "./CancelCaseButton";
 import { CancelLineButton } from "./CancelLineButton";
-import { hasEnded, unitsOf } from "../../common/orderFacts";
+import { hasEnded } from "../../common/orderFacts";
 import { LineWithdrawal, useWithdrawals } from "./LineWithdrawal";
 import { Invoices } from "./Invoices";
 import { OrderWithdrawal } from "./OrderWithdrawal";
@@ -38,11 +39,7 @@ export function OrderSummary({
   const text = orderTexts.order;
   const withdrawals = useWithdrawals(order);
   const isReturnOwed = withdrawals.data?.withdrawals.some((it) => it.refundedInAdvance);
-  const canCancelLines =
-    unitsOf(order) > 1 &&
-    !order.replaces &&
-    !order.sentToCellarAt &&
-    ["NOTPAYED", "PREPARING", "READY"].includes(order.status);
+  const canCancelLines = can(order.actions.cancelItems);
   const { cases, singles } = boughtItemsOf(order);
   // The actions on a wine cover all its bottles. They are with its singles, or else its first case.
   const linesWithActions = [...singles, ...cases.flatMap((it) => it.wines)];
@@ -109,13 +106,13 @@ export function OrderSummary({
       <Destination order={order} />
       <GiftMessage of={order} />
       {order.boxId && <InBox key={order.updatedAt} order={order} reload={reload} />}
-      {order.fulfilment?.address && hasOpenAddress(order) && !order.sentToCellarAt && (
+      {order.fulfilment && can(order.actions.changeAddress) && (
         <ChangeAddress order={order} reload={reload} />
       )}
-      {order.status === "NOTPAYED" && order.fulfilment && !order.boxId && (
+      {order.fulfilment && !order.boxId && can(order.actions.chooseFulfilment) && (
         <ChangeFulfilment order={order} reload={reload} />
       )}
-      {order.sentToCellarAt && order.status === "PREPARING" && (
+      {isBlockedBy(order.actions.cancel, "IN_CELLAR") && (
         <p class="soft">{order.packedAt ? delivery.packed : delivery.inCellar}</p>
       )}
       {shop.invoices !== undefined && !order.replaces && <Invoices order={order} />}

@@ -1,3 +1,4 @@
+import { can } from "../../common/actions";
 import type { Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { boughtLinesOf } from "../../common/bought";
@@ -25,12 +26,14 @@ export function OrdersPage() {
   const loaded = useLoaded(apiPath("/api/orders", { size: 100 }));
   useChanges((change) => {
     const listed = loaded.data?.content.find(({ id }) => id === change?.id);
-    if (!change || (change.type === "order" && listed?.status !== change.status))
-      void loaded.reload();
+    const isKnown = change?.order
+      ? listed?.displayStatus === change.order.displayStatus
+      : listed?.status === change?.status;
+    if (!change || (change.type === "order" && !isKnown)) void loaded.reload();
   });
   if (!loaded.data) return <Unloaded loaded={loaded} />;
 
-  const isOpen = ({ status }: Order) => status === "NOTPAYED";
+  const isOpen = ({ actions }: Order) => can(actions.pay);
   const orders = loaded.data.content.toSorted((a, b) => Number(isOpen(b)) - Number(isOpen(a)));
   return (
     <AccountPage tab="orders">
@@ -105,15 +108,20 @@ const BADGES = {
   STOCK_OUT: "danger",
   TIMEOUT: "ended",
   CANCELLED: "ended",
-} satisfies Record<Order["status"], string>;
+  PACKED: "success",
+  ON_HOLD: "warning",
+  WITHDRAWN: "ended",
+  REFUNDED: "ended",
+} satisfies Record<Order["displayStatus"], string>;
 
 function Badge({ order }: { order: Order }) {
-  const seconds = useSecondsLeft(order.status === "NOTPAYED" ? order.paymentDueAt : undefined);
+  const { displayStatus } = order;
+  const seconds = useSecondsLeft(displayStatus === "NOTPAYED" ? order.paymentDueAt : undefined);
   const text = orderTexts.orders;
-  if (order.refunded) return <span class="badge ended">{text.refunded}</span>;
+
   return (
     <>
-      <span class={`badge ${BADGES[order.status]}`}>
+      <span class={`badge ${BADGES[displayStatus]}`}>
         <span>
           {seconds > 0
             ? text.timeLeft({
@@ -122,9 +130,9 @@ function Badge({ order }: { order: Order }) {
                     ? duration(seconds)
                     : `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`,
               })
-            : order.status === "BACKORDERED"
+            : displayStatus === "BACKORDERED"
               ? text.onWaitlist({ position: order.position ?? 1 })
-              : text.statuses[order.status]}
+              : text.statuses[displayStatus]}
         </span>
       </span>
       {seconds > 0 && (

@@ -2,7 +2,6 @@ import { useRef } from "preact/hooks";
 import { orderTexts } from "../../messages/later";
 import type { Order, TimelineEntry } from "../../common/api";
 import { deadline, money, seconds } from "../../common/format";
-import { isHeld } from "../../common/orderFacts";
 
 type Props = {
   order: Order;
@@ -17,7 +16,7 @@ const HIDDEN: TimelineEntry["code"][] = ["OFFLINE_PAYMENT_ACCEPTED", "STOCK_COMM
 /** The events of an order in the words of the API, and the next step at the end. */
 export function Timeline({ order, entries, unfold }: Props) {
   const text = orderTexts.timeline;
-  const next = !isHeld(order) && !order.refunded && nextStep(order);
+  const next = nextStep(order);
   const list = useRef<HTMLOListElement>(null);
   // The button disappears, so the list takes the focus.
   const showAll = () => {
@@ -61,9 +60,9 @@ export function Timeline({ order, entries, unfold }: Props) {
 }
 
 /** The next step. Its amount and its deadline are the order's, because both can still change. */
-function nextStep({ status, total, paymentDueAt, offlinePayment }: Order) {
+function nextStep({ displayStatus, total, paymentDueAt, offlinePayment }: Order) {
   const text = orderTexts.timeline;
-  if (status !== "NOTPAYED") return text.next[status];
+  if (displayStatus !== "NOTPAYED") return text.next[displayStatus];
   if (offlinePayment?.method === "AT_PICKUP") return text.payInStore;
   if (offlinePayment || !paymentDueAt) return text.next.NOTPAYED;
   const payBy = text.payBy({ amount: money(total), due: deadline(paymentDueAt) });

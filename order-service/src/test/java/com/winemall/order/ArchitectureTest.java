@@ -94,6 +94,7 @@ class ArchitectureTest {
                     Set.of("order"),
                     Set.of("billing", "payments"),
                     Set.of("refunds"),
+                    Set.of("actions"),
                     Set.of("rules"));
 
     @ArchTest

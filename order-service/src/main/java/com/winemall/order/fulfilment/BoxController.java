@@ -2,8 +2,8 @@ package com.winemall.order.fulfilment;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChangeService;
+import com.winemall.order.orders.core.actions.ActionRules;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.core.rules.BoxRules;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OrderBatch;
@@ -87,7 +87,7 @@ class BoxController {
                 orderChanges.changeAndGet(
                         Set.copyOf(List.of(added, first)),
                         batch -> add(batch, caller, added, first));
-        return OrderView.of(FulfilmentResponseMapper.orderOrThrow(id, outcome));
+        return views.of(caller, FulfilmentResponseMapper.orderOrThrow(id, outcome));
     }
 
     private static Optional<Outcome> add(
@@ -98,7 +98,7 @@ class BoxController {
                         batch.find(first)
                                 .map(LockedOrder::order)
                                 .map(it.box()::addTo)
-                                .orElseGet(Outcome.BoxClosed::new));
+                                .orElseGet(Outcome.UnknownBox::new));
     }
 
     /// @param id the order ID
@@ -116,7 +116,7 @@ class BoxController {
     Box find(Caller caller, @PathVariable UUID id) {
         var order = OrderAccess.asCustomerOrStaff(orders, caller, id);
         var boxId = order.handover().boxId();
-        var all = boxId == null ? List.<Order>of() : orders.inBox(boxId);
+        var all = boxId == null ? List.<Order>of() : orders.inBoxes(Set.of(boxId));
         var others =
                 all.stream()
                         .filter(it -> !it.id().equals(order.id()) && !it.status().isEnded())
@@ -127,7 +127,7 @@ class BoxController {
         return new Box(
                 shown.stream().filter(it -> together.contains(it.id())).toList(),
                 shown.stream().filter(it -> !together.contains(it.id())).toList(),
-                all.size() >= BoxRules.ORDERS_MAX);
+                all.size() >= ActionRules.ORDERS_IN_BOX_MAX);
     }
 
     /// A request to ship an order together with a paid order.

@@ -11,6 +11,7 @@ import com.winemall.order.orders.core.rules.OrderSettings;
 import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.NewFulfilment;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.order.orders.web.OrderViewAssembler;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.Caller;
@@ -50,18 +51,21 @@ class FulfilmentController {
     private final Supplier<OrderSettings> settings;
     private final CurrentSettings shopSettings;
     private final Clock clock;
+    private final OrderViewAssembler views;
 
     FulfilmentController(
             OrderChangeService orderChanges,
             CheckoutGroupCommitter groupCommitter,
             Supplier<OrderSettings> settings,
             CurrentSettings shopSettings,
-            Clock clock) {
+            Clock clock,
+            OrderViewAssembler views) {
         this.orderChanges = orderChanges;
         this.groupCommitter = groupCommitter;
         this.settings = settings;
         this.shopSettings = shopSettings;
         this.clock = clock;
+        this.views = views;
     }
 
     /// @param all whether to list all stores, including closed and removed ones
@@ -135,7 +139,7 @@ class FulfilmentController {
                             it.guest().reviewRedirection(formerGuest);
                             return result;
                         });
-        return OrderView.of(orderOrThrow(id, outcome));
+        return views.of(caller, orderOrThrow(id, outcome));
     }
 
     /// @param id the order ID
@@ -201,7 +205,7 @@ class FulfilmentController {
                 .addKeyValue("orderId", id)
                 .addKeyValue("callerId", caller.id())
                 .log("delivery address set");
-        return OrderView.of(order, caller);
+        return views.of(caller, order);
     }
 
     /// @param id the order ID
@@ -240,7 +244,7 @@ class FulfilmentController {
                 .addKeyValue("callerId", caller.id())
                 .addKeyValue("type", requested.type())
                 .log("delivery method changed");
-        return OrderView.of(order, caller);
+        return views.of(caller, order);
     }
 
     /// The shop's fulfilment options.

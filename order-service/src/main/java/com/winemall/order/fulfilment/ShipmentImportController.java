@@ -269,35 +269,22 @@ class ShipmentImportController {
     }
 
     private static Result resultOf(LockedOrder locked, Shipment shipment) {
-        return switch (locked.box().ship(shipment)) {
-            case Outcome.Done _ -> Result.SHIPPED;
-            case Outcome.WrongStatus _, Outcome.Refunded _ -> Result.WRONG_STATUS;
-            case Outcome.OnHold _, Outcome.ReplacementNotPaidFor _ -> Result.ON_HOLD;
-            case Outcome.ShippingStopped _ -> Result.SHIPPING_STOPPED;
-            case Outcome.NotForDelivery _ -> Result.PICKUP;
-            case Outcome.AddressNotChecked _ -> Result.ADDRESS_CHANGED;
-            case Outcome.BoxNotPacked _ -> Result.BOX_NOT_PACKED;
-            case Outcome.ContentsNotChecked _ -> Result.CONTENTS_CHANGED;
-            case Outcome.BelowMinimumCharge _,
-                    Outcome.BoxClosed _,
-                    Outcome.ImpossibleDay _,
-                    Outcome.BoxIsShared _,
-                    Outcome.ZoneIsFixed _,
-                    Outcome.DeliveryNotOffered _,
-                    Outcome.CountryIsFixed _,
-                    Outcome.CountryNotServed _,
-                    Outcome.NotForPickup _,
-                    Outcome.NoAddress _,
-                    Outcome.Packed _,
-                    Outcome.NoOfflinePayment _,
-                    Outcome.AmountDiffers _,
-                    Outcome.TooManyEntries _,
-                    Outcome.UnknownEntry _,
-                    Outcome.UnknownStore _,
-                    Outcome.WrongCode _,
-                    Outcome.TooManyWrongCodes _ ->
+        if (!(locked.box().ship(shipment) instanceof Outcome.Refused(var refusal))) {
+            return Result.SHIPPED;
+        }
+        return switch (refusal.obstacle()) {
+            case WRONG_STATUS, REFUNDED -> Result.WRONG_STATUS;
+            case ORDER_ON_HOLD, REPLACEMENT_NOT_PAID_FOR -> Result.ON_HOLD;
+            case SHIPPING_STOPPED -> Result.SHIPPING_STOPPED;
+            case NOT_FOR_DELIVERY -> Result.PICKUP;
+            case ADDRESS_CHANGED -> Result.ADDRESS_CHANGED;
+            case BOX_NOT_PACKED -> Result.BOX_NOT_PACKED;
+            case CONTENTS_CHANGED -> Result.CONTENTS_CHANGED;
+            default ->
                     throw new IllegalStateException(
-                            "unexpected shipping outcome for " + locked.order().id());
+                            refusal.obstacle()
+                                    + " cannot block the shipment of "
+                                    + locked.order().id());
         };
     }
 

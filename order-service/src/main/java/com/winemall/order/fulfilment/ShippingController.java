@@ -90,7 +90,7 @@ class ShippingController {
                             it.box().sendToCellar();
                             return it.order();
                         })
-                .map(it -> views.forStaff(caller, List.of(it)).getFirst())
+                .map(it -> views.forStaffWithSkus(caller, it))
                 .orElseThrow(() -> OrderProblem.notFound(id));
     }
 
@@ -144,7 +144,7 @@ class ShippingController {
 
     private OrderView withSkus(Caller caller, UUID id, Function<LockedOrder, Outcome> rule) {
         var order = orderOrThrow(id, orderChanges.change(new OrderId(id), rule));
-        return views.forStaff(caller, List.of(order)).getFirst();
+        return views.forStaffWithSkus(caller, order);
     }
 
     /// @param id the order ID
@@ -344,7 +344,8 @@ class ShippingController {
     }
 
     private OrderView changeAsStaff(UUID id, Function<LockedOrder, Outcome> rule) {
-        return OrderView.forStaff(orderOrThrow(id, orderChanges.change(new OrderId(id), rule)));
+        return views.forStaff(
+                Caller.current(), orderOrThrow(id, orderChanges.change(new OrderId(id), rule)));
     }
 
     /// A request to postpone a shipment.

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param version the version, which increases with every change to the order, campaign or release
 public record CustomerUpdate(CustomerId customerId, long version, Frame frame) {
 
-    static CustomerUpdate of(Order order, @Nullable OrderCheckout checkout) {
+    static CustomerUpdate of(Order order, OrderView view, @Nullable OrderCheckout checkout) {
         return new CustomerUpdate(
                 order.customerId(),
                 order.version(),
@@ -30,7 +30,7 @@ public record CustomerUpdate(CustomerId customerId, long version, Frame frame) {
                                 : order.progress().position().longValue(),
                         order.progress().updatedAt(),
                         order.terms().saleId(),
-                        OrderView.of(order),
+                        view,
                         checkout));
     }
 

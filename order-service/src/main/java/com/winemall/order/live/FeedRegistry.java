@@ -6,8 +6,8 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.fulfilment.checkout.CheckoutAssembler;
 import com.winemall.order.orders.OrderChangeListener;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.storage.OrderRepository;
+import com.winemall.order.orders.web.OrderViewAssembler;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -31,16 +31,19 @@ class FeedRegistry implements OrderChangeListener, SmartLifecycle {
     static final Duration RECENT = Duration.ofMinutes(5);
 
     private final Set<Feed> feeds = new CopyOnWriteArraySet<>();
+    private final OrderViewAssembler views;
     private final Clock clock;
     private final OrderReader reader;
 
     FeedRegistry(
             OrderRepository orders,
             CheckoutAssembler checkouts,
+            OrderViewAssembler views,
             MeterRegistry meters,
             Clock clock) {
+        this.views = views;
         this.clock = clock;
-        this.reader = new OrderReader(orders, checkouts, meters, clock, this);
+        this.reader = new OrderReader(orders, checkouts, views, meters, clock, this);
         Gauge.builder(
                         "winemall.live.subscribers",
                         () -> feeds.stream().mapToInt(Feed::subscriberCount).sum())
@@ -84,22 +87,27 @@ class FeedRegistry implements OrderChangeListener, SmartLifecycle {
                 .orElse(Set.of());
     }
 
-    /// An order that awaits payment is sent with its checkout. The reader adds that on its own
-    /// thread, so that the committing thread does not wait for the query.
+    /// An order that awaits payment is sent with its checkout, and the actions of an order in a box
+    /// depend on the others. The reader sends both on its own thread, so that the committing thread
+    /// never waits for a query.
     @Override
     public void changed(List<Order> orders) {
-        List<Order> payable = new ArrayList<>();
+        List<Order> complete = new ArrayList<>();
+        List<Order> incomplete = new ArrayList<>();
         for (var order : orders) {
-            if (feedsOf(order.customerId()).isEmpty()) {
-                continue;
-            }
-            if (order.status() == OrderStatus.NOTPAYED && order.offlinePayment() == null) {
-                payable.add(order);
-            } else {
-                send(CustomerUpdate.of(order, null));
+            if (!feedsOf(order.customerId()).isEmpty()) {
+                boolean needsQuery =
+                        OrderReader.hasCheckout(order) || order.handover().boxId() != null;
+                (needsQuery ? incomplete : complete).add(order);
             }
         }
-        reader.requestCheckouts(payable);
+        if (!complete.isEmpty()) {
+            var shown = views.toPush(complete);
+            for (int i = 0; i < complete.size(); i++) {
+                send(CustomerUpdate.of(complete.get(i), shown.get(i), null));
+            }
+        }
+        reader.requestCompletion(incomplete);
     }
 
     @Override

@@ -4,7 +4,9 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.fulfilment.checkout.CheckoutAssembler;
 import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.storage.OrderRepository;
+import com.winemall.order.orders.web.OrderViewAssembler;
 import com.winemall.starter.Worker;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -36,6 +38,7 @@ final class OrderReader extends Worker {
 
     private final OrderRepository orders;
     private final CheckoutAssembler checkouts;
+    private final OrderViewAssembler views;
     private final Counter reads;
     private final Clock clock;
     private final FeedRegistry feeds;
@@ -48,6 +51,7 @@ final class OrderReader extends Worker {
     OrderReader(
             OrderRepository orders,
             CheckoutAssembler checkouts,
+            OrderViewAssembler views,
             MeterRegistry meters,
             Clock clock,
             FeedRegistry feeds) {
@@ -55,6 +59,7 @@ final class OrderReader extends Worker {
 
         this.orders = orders;
         this.checkouts = checkouts;
+        this.views = views;
         this.reads =
                 Counter.builder("winemall.live.reads")
                         .description("queries for the orders of connected customers")
@@ -72,9 +77,13 @@ final class OrderReader extends Worker {
         enqueue(customers.stream().map(Subscribed::new).toList());
     }
 
-    /// Requests that these orders are sent with their checkouts.
-    void requestCheckouts(List<Order> payable) {
-        enqueue(payable.stream().map(Payable::new).toList());
+    /// Requests that these orders are sent with what has to be read for them.
+    void requestCompletion(List<Order> incomplete) {
+        enqueue(incomplete.stream().map(Incomplete::new).toList());
+    }
+
+    static boolean hasCheckout(Order order) {
+        return order.status() == OrderStatus.NOTPAYED && order.offlinePayment() == null;
     }
 
     /// They are added at once, so that the reader does not begin with the first one alone.
@@ -98,7 +107,7 @@ final class OrderReader extends Worker {
 
     private void read(Set<Request> batch) {
         try {
-            sendWithCheckouts(only(Payable.class, batch).map(Payable::order).toList());
+            complete(only(Incomplete.class, batch).map(Incomplete::order).toList());
             readCurrent(only(Subscribed.class, batch).map(Subscribed::customer).toList());
             readChanged(only(Changed.class, batch).map(Changed::id).toList());
         } catch (RuntimeException e) {
@@ -112,10 +121,14 @@ final class OrderReader extends Worker {
         return batch.stream().filter(type::isInstance).map(type::cast);
     }
 
-    private void sendWithCheckouts(List<Order> payable) {
-        var assembled = checkouts.assemble(payable, feeds::groupsOf);
-        for (int i = 0; i < payable.size(); i++) {
-            feeds.send(CustomerUpdate.of(payable.get(i), assembled.get(i)));
+    private void complete(List<Order> incomplete) {
+        var payable = incomplete.stream().filter(OrderReader::hasCheckout).toList();
+        var assembled = checkouts.assemble(payable, feeds::groupsOf).iterator();
+        var shown = views.toPush(incomplete).iterator();
+        for (var order : incomplete) {
+            feeds.send(
+                    CustomerUpdate.of(
+                            order, shown.next(), hasCheckout(order) ? assembled.next() : null));
         }
     }
 
@@ -155,8 +168,8 @@ final class OrderReader extends Worker {
 
     private sealed interface Request {}
 
-    /// An order whose checkout is to be read.
-    private record Payable(Order order) implements Request {}
+    /// An order whose checkout or box is to be read.
+    private record Incomplete(Order order) implements Request {}
 
     /// A customer whose current orders are to be read.
     private record Subscribed(CustomerId customer) implements Request {}

@@ -8,9 +8,11 @@ import com.winemall.starter.database.dataloss.DataLoss;
 import com.winemall.starter.database.dataloss.DataLossService;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -28,10 +30,14 @@ public class DataLossShippingGate {
     /// steps that are still in progress.
     private static final Duration GRACE = AuditRule.PAYMENT_MATCHES_PROVIDER.grace();
 
+    private static final Duration READING_LIFETIME = Duration.ofSeconds(1);
+
     private final DataLossService dataLossService;
     private final DataLossGate gate;
     private final JdbcClient jdbc;
     private final Clock clock;
+
+    private volatile @Nullable Reading lastReading;
 
     DataLossShippingGate(
             DataLossService dataLossService, DataLossGate gate, JdbcClient jdbc, Clock clock) {
@@ -46,6 +52,17 @@ public class DataLossShippingGate {
         // The unnoticed loss is checked first. Otherwise a loss that is noticed between the two
         // checks would be missed by both.
         return gate.mayHaveUnnoticedLoss() || !unaudited().isEmpty();
+    }
+
+    /// Like [#isShippingStopped], but up to a second old. It is for responses, which only show it.
+    public boolean wasShippingJustStopped() {
+        var known = lastReading;
+        var now = clock.instant();
+        if (known == null || !now.isBefore(known.at().plus(READING_LIFETIME))) {
+            known = new Reading(isShippingStopped(), now);
+            lastReading = known;
+        }
+        return known.isStopped();
     }
 
     /// Returns the data losses for which an audit counts if it begins now. There are none until the
@@ -94,4 +111,6 @@ public class DataLossShippingGate {
                 .query(Boolean.class)
                 .single();
     }
+
+    private record Reading(boolean isStopped, Instant at) {}
 }

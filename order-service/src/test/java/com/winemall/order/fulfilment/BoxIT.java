@@ -8,7 +8,10 @@ import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TestResponse;
-import com.winemall.order.orders.core.rules.BoxRules;
+import com.winemall.order.orders.core.actions.ActionRules;
+import com.winemall.test.TestClock;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -55,7 +58,7 @@ class BoxIT {
     @Test
     void a_box_reports_that_it_is_full_when_it_takes_no_further_order() {
         var first = shop.pay(unpaid());
-        for (int count = 1; count < BoxRules.ORDERS_MAX; count++) {
+        for (int count = 1; count < ActionRules.ORDERS_IN_BOX_MAX; count++) {
             assertThat(shop.get(first, "/box").text("/full")).isEqualTo("false");
             var added = unpaid();
             add(shop.customer, added, first).expect(200);
@@ -63,7 +66,32 @@ class BoxIT {
         }
 
         assertThat(shop.get(first, "/box").text("/full")).isEqualTo("true");
-        add(shop.customer, unpaid(), first).assertProblem(409, "BOX_CLOSED");
+        assertThat(shop.get(first).text("/actions/addWines/cause")).isEqualTo("BOX_FULL");
+        var rejected = add(shop.customer, unpaid(), first);
+        rejected.assertProblem(409, "BOX_CLOSED");
+        assertThat(rejected.text("cause")).isEqualTo("BOX_FULL");
+    }
+
+    @Test
+    void a_postponed_box_takes_wines_unless_it_is_still_packed() {
+        var first = shop.pay(unpaid());
+        var postponement = "/api/orders/" + first + "/postponement";
+        var day =
+                "{\"shipNotBefore\":\"%s\"}"
+                        .formatted(
+                                LocalDate.ofInstant(TestClock.now(), ZoneOffset.UTC).plusDays(30));
+        shop.admin.post(first, "packing").expect(200);
+
+        var packed = shop.admin.put(postponement, day).expect(200);
+        assertThat(packed.text("/actions/addWines/reason")).isEqualTo("BOX_CLOSED");
+        assertThat(packed.text("/actions/addWines/cause")).isEqualTo("IN_CELLAR");
+
+        var unpacked = shop.admin.delete("/api/orders/" + first + "/packing").expect(200);
+        assertThat(unpacked.text("hold")).isEqualTo("POSTPONED");
+        assertThat(unpacked.text("/actions/addWines/allowed")).isEqualTo("true");
+        var second = unpaid();
+        add(shop.customer, second, first).expect(200);
+        assertThat(shop.admin.get(second).text("/actions/addWines/allowed")).isEqualTo("true");
     }
 
     @Test

@@ -169,7 +169,18 @@ class LiveIT {
 
         var order = shop.paymentRequested();
 
-        var checkout = page.awaitFrame("order", order, "NOTPAYED").get("checkout");
+        var frame = page.awaitFrame("order", order, "NOTPAYED");
+        var checkout = frame.get("checkout");
+
+        assertThat(frame.at("/order/actions").propertyNames())
+                .containsExactlyInAnyOrder(
+                        "pay",
+                        "extendPayment",
+                        "chooseFulfilment",
+                        "changeAddress",
+                        "joinBox",
+                        "cancel",
+                        "cancelItems");
         assertThat(checkout).isEqualTo(shop.get(order, "/checkout").body());
         assertThat(checkout.get("saved"))
                 .isEqualTo(shop.customer.get("/api/orders/saved-choices").expect(200).body());

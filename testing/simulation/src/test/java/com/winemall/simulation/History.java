@@ -1,6 +1,7 @@
 package com.winemall.simulation;
 
 import com.winemall.order.backoffice.statement.Booking;
+import com.winemall.order.orders.core.actions.OrderAction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -41,6 +42,7 @@ final class History {
     private final MerchantInvariantChecker invariants = new MerchantInvariantChecker(shop);
     private final NotificationInvariantChecker notificationInvariants =
             new NotificationInvariantChecker(shop);
+    private final OfferedActionChecker offeredActions = new OfferedActionChecker(shop);
     private final List<Step> steps = new ArrayList<>();
     private final List<String> story = new ArrayList<>();
     private final Set<String> occurred = new HashSet<>();
@@ -115,6 +117,9 @@ final class History {
             shop.runJobs();
             invariants.check();
             notificationInvariants.check();
+            if (step.order != null) {
+                offeredActions.check(orders.get(step.order));
+            }
         } catch (RuntimeException e) {
             failure = e;
         }
@@ -130,6 +135,10 @@ final class History {
     /// Returns the names of the actions that have had an effect.
     Set<String> occurred() {
         return occurred;
+    }
+
+    Set<OrderAction> succeededOffers() {
+        return offeredActions.succeeded;
     }
 
     List<List<Booking>> bookingsOfEachOrder() {

@@ -2,6 +2,7 @@ package com.winemall.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.order.orders.core.actions.OrderAction;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,8 +12,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /// Plays random histories of all that customers and staff can do, and checks the
-/// [MerchantInvariantChecker] and the [NotificationInvariantChecker]. It takes the same properties
-/// as [PlaceOrderSimulation].
+/// [MerchantInvariantChecker], the [NotificationInvariantChecker] and the [OfferedActionChecker].
+/// It takes the same properties as [PlaceOrderSimulation].
 class HistorySimulation {
 
     private static final long SEEDS_DEFAULT = 200;
@@ -22,6 +23,7 @@ class HistorySimulation {
     @Test
     void no_history_violates_an_invariant_of_the_merchant() {
         Set<String> occurred = ConcurrentHashMap.newKeySet();
+        Set<OrderAction> succeeded = ConcurrentHashMap.newKeySet();
         Map<String, Long> firstSeedOfFault = new ConcurrentSkipListMap<>();
 
         LongStream.range(FIRST, FIRST + SEEDS)
@@ -29,6 +31,7 @@ class HistorySimulation {
                 .forEach(seed -> {
                     var history = History.draw(seed);
                     occurred.addAll(history.occurred());
+                    succeeded.addAll(history.succeededOffers());
                     history.fault()
                             .ifPresent(fault -> firstSeedOfFault.merge(fault, seed, Math::min));
                 });
@@ -48,6 +51,7 @@ class HistorySimulation {
                                     .filter(it -> !occurred.contains(it)))
                     .as("actions without an effect")
                     .isEmpty();
+            assertThat(succeeded).as("offered actions").contains(OrderAction.values());
         }
     }
 }

@@ -50,6 +50,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -422,8 +423,15 @@ final class SimulatedOrders implements SimulatedService {
                 });
     }
 
-    /// As `OrderChangeService`.
-    private Following transaction(List<Order> locked, Consumer<OrderBatch> rules) {
+    /// Opens a transaction that is never stored.
+    OrderBatch trial(List<OrderId> locked) {
+        var trialIds = new AtomicLong();
+        return open(
+                locked.stream().map(orders::get).toList(),
+                () -> new UUID(4, trialIds.incrementAndGet()));
+    }
+
+    private OrderBatch open(List<Order> locked, Supplier<UUID> newIds) {
         var sources =
                 new OrderBatch.Sources(
                         _ -> payments.values(),
@@ -454,13 +462,17 @@ final class SimulatedOrders implements SimulatedService {
                                 withMatchedTransfer.stream()
                                         .collect(
                                                 Collectors.toMap(it -> it, it -> get(it).total())));
-        var batch =
-                new OrderBatch(
-                        now(),
-                        settings,
-                        () -> new UUID(3, ++ids),
-                        locked.stream().map(SimulatedOrders::reread).toList(),
-                        sources);
+        return new OrderBatch(
+                now(),
+                settings,
+                newIds,
+                locked.stream().map(SimulatedOrders::reread).toList(),
+                sources);
+    }
+
+    /// As `OrderChangeService`.
+    private Following transaction(List<Order> locked, Consumer<OrderBatch> rules) {
+        var batch = open(locked, () -> new UUID(3, ++ids));
         rules.accept(batch);
         batch.finish();
         for (var payment : batch.changedPayments()) {

@@ -102,7 +102,7 @@ class StaffOrderController {
                         ? list.newestFirst(search, after(paging), paging.offset(), paging.size())
                         : list.page(search, after(paging), paging.offset(), paging.size());
         return PageOf.of(
-                views.forStaff(caller, page),
+                views.listForStaffWithSkus(caller, page),
                 paging,
                 () -> list.count(search, paging.countLimit()));
     }

@@ -16,6 +16,7 @@ import com.winemall.order.orders.offline.RecordMoneyHandler;
 import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.order.orders.web.OrderViewAssembler;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
@@ -55,14 +56,17 @@ class PickupController {
     private final OrderChangeService orderChanges;
     private final RecordMoneyHandler recording;
     private final FindReadyOrdersHandler finding;
+    private final OrderViewAssembler views;
 
     PickupController(
             OrderChangeService orderChanges,
             RecordMoneyHandler recording,
-            FindReadyOrdersHandler finding) {
+            FindReadyOrdersHandler finding,
+            OrderViewAssembler views) {
         this.orderChanges = orderChanges;
         this.recording = recording;
         this.finding = finding;
+        this.views = views;
     }
 
     /// @param code the pick-up code presented by the customer
@@ -77,14 +81,13 @@ class PickupController {
     @GetMapping("/api/pickups")
     List<OrderView> findByPickupCode(
             Caller caller, @RequestParam @NotBlank @Size(max = 20) String code) {
-        return finding
-                .handle(digitsOf(code), caller.id())
-                .orElseThrow(() ->
-                        new RetryLaterException(
-                                CommonProblem.TOO_MANY_REQUESTS, FindReadyOrdersHandler.PERIOD))
-                .stream()
-                .map(OrderView::forStaff)
-                .toList();
+        var found =
+                finding.handle(digitsOf(code), caller.id())
+                        .orElseThrow(() ->
+                                new RetryLaterException(
+                                        CommonProblem.TOO_MANY_REQUESTS,
+                                        FindReadyOrdersHandler.PERIOD));
+        return views.listForStaff(caller, found);
     }
 
     /// @param id the order ID
@@ -200,7 +203,7 @@ class PickupController {
         if (outcome.orElse(null) instanceof Outcome.WrongCode) {
             log.atWarn().addKeyValue("orderId", id).log("incorrect pick-up code");
         }
-        return OrderView.forStaff(orderOrThrow(id, outcome));
+        return views.forStaff(Caller.current(), orderOrThrow(id, outcome));
     }
 
     /// The store where an order is ready for pick-up.

@@ -4,6 +4,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.order.orders.web.OrderViewAssembler;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
@@ -27,9 +28,11 @@ import org.springframework.web.bind.annotation.RestController;
 class GuestOrderController {
 
     private final GuestOrderService guestOrders;
+    private final OrderViewAssembler views;
 
-    GuestOrderController(GuestOrderService guestOrders) {
+    GuestOrderController(GuestOrderService guestOrders, OrderViewAssembler views) {
         this.guestOrders = guestOrders;
+        this.views = views;
     }
 
     @Operation(
@@ -67,7 +70,7 @@ class GuestOrderController {
         caller.requireConfirmedEmail();
         return guestOrders
                 .claim(caller.id(), new OrderId(id), Caller.currentFormerGuest())
-                .map(OrderView::of)
+                .map(it -> views.of(caller, it))
                 .orElseThrow(() -> OrderProblem.notFound(id));
     }
 

@@ -11,6 +11,7 @@ import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.order.orders.web.OrderViewAssembler;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.InvalidField;
@@ -50,16 +51,19 @@ class CancellationController {
     private final OrderChangeService orderChanges;
     private final OrderRepository orders;
     private final IdempotencyService idempotency;
+    private final OrderViewAssembler views;
 
     CancellationController(
             CancelOrderHandler cancelling,
             OrderChangeService orderChanges,
             OrderRepository orders,
-            IdempotencyService idempotency) {
+            IdempotencyService idempotency,
+            OrderViewAssembler views) {
         this.cancelling = cancelling;
         this.orderChanges = orderChanges;
         this.orders = orders;
         this.idempotency = idempotency;
+        this.views = views;
     }
 
     /// @param id the order ID
@@ -149,8 +153,8 @@ class CancellationController {
         return order -> caller.has(Role.SUPPORT) || order.customerId().equals(caller.id());
     }
 
-    private static ResponseEntity<?> accepted(Caller caller, Order order) {
-        return ResponseEntity.accepted().body(OrderView.of(order, caller));
+    private ResponseEntity<?> accepted(Caller caller, Order order) {
+        return ResponseEntity.accepted().body(views.of(caller, order));
     }
 
     private static ProblemException notCancellable(Order order, String detail) {

@@ -10,6 +10,7 @@ import com.winemall.order.orders.core.rules.ReplacementRules.Outcome;
 import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.order.orders.web.OrderViewAssembler;
 import com.winemall.order.shop.StockClient;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Problem;
@@ -44,8 +45,6 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/orders/{id}/replacements")
 class ReplacementController {
 
-    private static final Problem NOT_REPLACEABLE =
-            new Problem("NOT_REPLACEABLE", 409, "The bottles cannot be replaced");
     private static final Problem NO_STOCK_TO_REPLACE =
             new Problem(
                     "NO_STOCK_TO_REPLACE", 409, "There are too few bottles for the replacement");
@@ -54,16 +53,19 @@ class ReplacementController {
     private final OrderChangeService orderChanges;
     private final OrderRepository orders;
     private final IdempotencyService idempotency;
+    private final OrderViewAssembler views;
 
     ReplacementController(
             StockClient stock,
             OrderChangeService orderChanges,
             OrderRepository orders,
-            IdempotencyService idempotency) {
+            IdempotencyService idempotency,
+            OrderViewAssembler views) {
         this.stock = stock;
         this.orderChanges = orderChanges;
         this.orders = orders;
         this.idempotency = idempotency;
+        this.views = views;
     }
 
     /// @param id the order ID
@@ -115,14 +117,14 @@ class ReplacementController {
             case Outcome.Placed(var replacement) ->
                     ResponseEntity.accepted()
                             .location(URI.create("/api/orders/" + replacement.id()))
-                            .body(OrderView.forStaff(replacement));
+                            .body(views.forStaff(Caller.current(), replacement));
             case Outcome.OutOfStock(var wine, int available) ->
                     throw new ProblemException(
                             NO_STOCK_TO_REPLACE,
                             "If a sale has unsold bottles, lower its quantity first. Otherwise refund the bottles",
                             Map.of("productId", wine, "available", available));
             case Outcome.NotPossible(var order, var detail) ->
-                    throw OrderProblem.rejected(NOT_REPLACEABLE, detail, order);
+                    throw OrderProblem.rejected(OrderProblem.NOT_REPLACEABLE, detail, order);
         };
     }
 
@@ -133,9 +135,9 @@ class ReplacementController {
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @ProblemCodes("404 ORDER_NOT_FOUND")
     @GetMapping
-    List<OrderView> list(@PathVariable UUID id) {
+    List<OrderView> list(Caller caller, @PathVariable UUID id) {
         var order = orders.find(new OrderId(id)).orElseThrow(() -> OrderProblem.notFound(id));
-        return orders.replacementsOf(Set.of(order.id())).stream().map(OrderView::forStaff).toList();
+        return views.listForStaff(caller, orders.replacementsOf(Set.of(order.id())));
     }
 
     /// A request to replace items free of charge.

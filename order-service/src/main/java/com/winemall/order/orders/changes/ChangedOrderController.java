@@ -130,7 +130,7 @@ class ChangedOrderController {
                 adjustments.of(ids).stream()
                         .collect(Collectors.toMap(it -> it.id().value(), it -> it));
         Function<Refund, RefundView> view = it -> RefundView.of(it, adjusted.get(it.id()), reader);
-        return views.forStaff(reader, orders.findAll(ids)).stream()
+        return views.listForStaffWithSkus(reader, orders.findAll(ids)).stream()
                 .sorted(Comparator.comparingInt(order -> changed.indexOf(order.id())))
                 .map(order ->
                         new ChangedOrder(

@@ -11,6 +11,7 @@ import com.winemall.order.orders.queries.OrderListRepository;
 import com.winemall.order.orders.web.FulfilmentResponseMapper;
 import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.order.orders.web.OrderViewAssembler;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
@@ -38,10 +39,13 @@ class MoneyEntryController {
 
     private final RecordMoneyHandler recording;
     private final OrderListRepository orders;
+    private final OrderViewAssembler views;
 
-    MoneyEntryController(RecordMoneyHandler recording, OrderListRepository orders) {
+    MoneyEntryController(
+            RecordMoneyHandler recording, OrderListRepository orders, OrderViewAssembler views) {
         this.recording = recording;
         this.orders = orders;
+        this.views = views;
     }
 
     /// @param state the balance to filter by: `AWAITED` (the order is unpaid), `MISSING` (the entry
@@ -62,9 +66,9 @@ class MoneyEntryController {
             @Valid Paging paging) {
         paging.rejectAfter();
         return PageOf.of(
-                orders.withOfflinePayment(state, method, paging.offset(), paging.size()).stream()
-                        .map(OrderView::forStaff)
-                        .toList(),
+                views.listForStaff(
+                        Caller.current(),
+                        orders.withOfflinePayment(state, method, paging.offset(), paging.size())),
                 paging,
                 () -> orders.countWithOfflinePayment(state, method));
     }
@@ -152,7 +156,8 @@ class MoneyEntryController {
     }
 
     private OrderView change(UUID id, Function<OfflinePaymentRules, Outcome> rule) {
-        return OrderView.forStaff(
+        return views.forStaff(
+                Caller.current(),
                 FulfilmentResponseMapper.orderOrThrow(id, recording.handle(new OrderId(id), rule)));
     }
 

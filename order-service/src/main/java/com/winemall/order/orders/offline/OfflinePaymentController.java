@@ -7,6 +7,7 @@ import com.winemall.order.orders.core.rules.OrderSettings;
 import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.NewFulfilment;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.order.orders.web.OrderViewAssembler;
 import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.TermsVersionResolver;
 import com.winemall.settings.CurrentSettings;
@@ -39,18 +40,21 @@ class OfflinePaymentController {
     private final CurrentSettings currentSettings;
     private final Supplier<OrderSettings> settings;
     private final ChooseMethodHandler handler;
+    private final OrderViewAssembler views;
 
     OfflinePaymentController(
             TermsVersionResolver termsVersions,
             DataLossGate dataLossGate,
             CurrentSettings currentSettings,
             Supplier<OrderSettings> settings,
-            ChooseMethodHandler handler) {
+            ChooseMethodHandler handler,
+            OrderViewAssembler views) {
         this.termsVersions = termsVersions;
         this.dataLossGate = dataLossGate;
         this.currentSettings = currentSettings;
         this.settings = settings;
         this.handler = handler;
+        this.views = views;
     }
 
     /// @param id the order ID
@@ -93,7 +97,7 @@ class OfflinePaymentController {
     OrderView choose(
             Caller caller, @PathVariable UUID id, @Valid @RequestBody PaymentMethodChoice body) {
         dataLossGate.requireNoDataLoss();
-        return OrderView.of(handler.handle(id, choiceOf(body), caller), caller);
+        return views.of(caller, handler.handle(id, choiceOf(body), caller));
     }
 
     private Choice choiceOf(PaymentMethodChoice body) {

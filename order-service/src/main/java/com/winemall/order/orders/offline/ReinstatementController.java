@@ -8,6 +8,7 @@ import com.winemall.order.orders.queries.BuyerRepository;
 import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.order.orders.web.OrderViewAssembler;
 import com.winemall.order.shop.DataLossGate;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Problem;
@@ -33,8 +34,6 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class ReinstatementController {
 
-    private static final Problem NOT_REINSTATABLE =
-            new Problem("NOT_REINSTATABLE", 409, "The order cannot be reinstated");
     private static final Problem NO_STOCK_TO_REINSTATE =
             new Problem("NO_STOCK_TO_REINSTATE", 409, "Too few bottles are free for the order");
 
@@ -43,18 +42,21 @@ class ReinstatementController {
     private final DataLossGate dataLossGate;
     private final Clock clock;
     private final ReinstateOrderHandler handler;
+    private final OrderViewAssembler views;
 
     ReinstatementController(
             OrderRepository orders,
             BuyerRepository buyers,
             DataLossGate dataLossGate,
             Clock clock,
-            ReinstateOrderHandler handler) {
+            ReinstateOrderHandler handler,
+            OrderViewAssembler views) {
         this.orders = orders;
         this.buyers = buyers;
         this.dataLossGate = dataLossGate;
         this.clock = clock;
         this.handler = handler;
+        this.views = views;
     }
 
     /// @param id the order ID
@@ -91,14 +93,14 @@ class ReinstatementController {
         var outcome =
                 handler.handle(lapsed, latePayment, new Order.Staff(caller.id(), caller.name()));
         return switch (outcome) {
-            case Outcome.Placed(var successor) -> OrderView.forStaff(successor);
+            case Outcome.Placed(var successor) -> views.forStaff(caller, successor);
             case Outcome.OutOfStock(var wine, int available) ->
                     throw new ProblemException(
                             NO_STOCK_TO_REINSTATE,
                             "Other customers or a sale have the bottles now, or the wine is off sale. Nothing was recorded. Record the payment, and refund it",
                             Map.of("productId", wine, "available", available));
             case Outcome.NotPossible(var order, var detail) ->
-                    throw OrderProblem.rejected(NOT_REINSTATABLE, detail, order);
+                    throw OrderProblem.rejected(OrderProblem.NOT_REINSTATABLE, detail, order);
         };
     }
 
@@ -111,7 +113,9 @@ class ReinstatementController {
         if (!buyers.findDeleted(List.of(customer)).isEmpty()
                 || buyers.wasBlockedSince(customer, clock.instant())) {
             throw OrderProblem.rejected(
-                    NOT_REINSTATABLE, "The customer's account is deleted or blocked", lapsed);
+                    OrderProblem.NOT_REINSTATABLE,
+                    "The customer's account is deleted or blocked",
+                    lapsed);
         }
     }
 

@@ -22,6 +22,7 @@ import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.NewFulfilment;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.order.orders.web.OrderViewAssembler;
 import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.TermsVersionResolver;
 import com.winemall.starter.web.BackpressureException;
@@ -67,6 +68,7 @@ class PaymentController {
     private final DataLossGate dataLossGate;
     private final CheckoutGroupCommitter groupCommitter;
     private final PayerListener payers;
+    private final OrderViewAssembler views;
 
     PaymentController(
             OrderRepository orders,
@@ -77,7 +79,8 @@ class PaymentController {
             PaymentProvider provider,
             DataLossGate dataLossGate,
             CheckoutGroupCommitter groupCommitter,
-            PayerListener payers) {
+            PayerListener payers,
+            OrderViewAssembler views) {
         this.orders = orders;
         this.methods = methods;
         this.termsVersions = termsVersions;
@@ -87,6 +90,7 @@ class PaymentController {
         this.dataLossGate = dataLossGate;
         this.groupCommitter = groupCommitter;
         this.payers = payers;
+        this.views = views;
     }
 
     /// @param id the order ID
@@ -249,7 +253,7 @@ class PaymentController {
         return switch (payHandler.handle(command)) {
             case Outcome.Accepted(var order) -> {
                 payers.paying(order, caller.mailboxHash());
-                yield toResponse(order);
+                yield toResponse(caller, order);
             }
             case Outcome.Declined(var order, var reason) ->
                     throw new ProblemException(
@@ -293,11 +297,11 @@ class PaymentController {
         }
     }
 
-    private static ResponseEntity<OrderView> toResponse(Order order) {
+    private ResponseEntity<OrderView> toResponse(Caller caller, Order order) {
         return switch (order.status()) {
             case PREPARING, SHIPPING, DELIVERED, READY, COLLECTED ->
-                    ResponseEntity.ok(OrderView.of(order));
-            case PAYING -> ResponseEntity.status(HttpStatus.ACCEPTED).body(OrderView.of(order));
+                    ResponseEntity.ok(views.of(caller, order));
+            case PAYING -> ResponseEntity.status(HttpStatus.ACCEPTED).body(views.of(caller, order));
             case NOTPAYED ->
                     throw rejected(
                             OrderProblem.PAYMENT_DECLINED, "The payment did not go through", order);

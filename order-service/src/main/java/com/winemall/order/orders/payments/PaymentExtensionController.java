@@ -1,7 +1,5 @@
 package com.winemall.order.orders.payments;
 
-import static com.winemall.order.orders.web.OrderProblem.rejected;
-
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.rules.ExtensionRules.Outcome;
@@ -11,6 +9,8 @@ import com.winemall.order.orders.web.LongHoldPolicy;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.order.orders.web.OrderViewAssembler;
+import com.winemall.order.orders.web.RefusalMapper;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
@@ -34,12 +34,17 @@ class PaymentExtensionController {
     private final OrderChangeService orderChanges;
     private final OrderRepository orders;
     private final LongHoldPolicy longHolds;
+    private final OrderViewAssembler views;
 
     PaymentExtensionController(
-            OrderChangeService orderChanges, OrderRepository orders, LongHoldPolicy longHolds) {
+            OrderChangeService orderChanges,
+            OrderRepository orders,
+            LongHoldPolicy longHolds,
+            OrderViewAssembler views) {
         this.orderChanges = orderChanges;
         this.orders = orders;
         this.longHolds = longHolds;
+        this.views = views;
     }
 
     /// @param id the order ID
@@ -108,29 +113,13 @@ class PaymentExtensionController {
                 caller);
     }
 
-    private static OrderView toView(UUID id, Optional<Outcome> outcome, Caller caller) {
+    private OrderView toView(UUID id, Optional<Outcome> outcome, Caller caller) {
         return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
-            case Outcome.Extended(var order) -> OrderView.of(order, caller);
+            case Outcome.Extended(var order) -> views.of(caller, order);
             case Outcome.OutOfRange(var earliest, var latest) ->
                     throw ProblemException.invalid(
                             "until", "must be between " + earliest + " and " + latest);
-            case Outcome.OthersWaiting(var order) ->
-                    throw rejected(
-                            OrderProblem.OTHERS_WAITING,
-                            "Other customers are waiting for this wine. Pay by "
-                                    + order.deadline().paymentDueAt(),
-                            order);
-            case Outcome.LimitReached(var order) ->
-                    throw rejected(
-                            OrderProblem.EXTENSION_LIMIT_REACHED,
-                            "The deadline was extended ten times. Pay by "
-                                    + order.deadline().paymentDueAt(),
-                            order);
-            case Outcome.WrongStatus(var order) ->
-                    throw rejected(
-                            OrderProblem.WRONG_STATUS,
-                            "The order has no deadline that can be extended",
-                            order);
+            case Outcome.Refused(var refusal) -> throw RefusalMapper.exceptionOf(refusal);
         };
     }
 

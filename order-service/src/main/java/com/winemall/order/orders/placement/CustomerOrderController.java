@@ -11,6 +11,7 @@ import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.order.orders.web.OrderViewAssembler;
 import com.winemall.order.shop.UserClient;
 import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;
@@ -50,6 +51,7 @@ class CustomerOrderController {
     private final AgeCheck age;
     private final NewOrderFactory orderFactory;
     private final OrderChangeService orderChanges;
+    private final OrderViewAssembler views;
 
     CustomerOrderController(
             NewOrderService newOrders,
@@ -58,7 +60,8 @@ class CustomerOrderController {
             SeparationOfDuties duties,
             AgeCheck age,
             NewOrderFactory orderFactory,
-            OrderChangeService orderChanges) {
+            OrderChangeService orderChanges,
+            OrderViewAssembler views) {
         this.newOrders = newOrders;
         this.orders = orders;
         this.users = users;
@@ -66,6 +69,7 @@ class CustomerOrderController {
         this.age = age;
         this.orderFactory = orderFactory;
         this.orderChanges = orderChanges;
+        this.views = views;
     }
 
     /// @param id the customer ID
@@ -74,11 +78,12 @@ class CustomerOrderController {
             description = "Returns the customer's orders, newest first.")
     @RolesAllowed("SUPPORT")
     @GetMapping("/api/customers/{id}/orders")
-    PageOf<OrderView> list(@PathVariable UUID id, @Valid Paging paging) {
+    PageOf<OrderView> list(Caller staff, @PathVariable UUID id, @Valid Paging paging) {
         var customer = new CustomerId(id);
         var after = paging.after() == null ? null : new OrderId(paging.after());
         var page = orders.of(customer, null, after, paging.offset(), paging.size());
-        return PageOf.of(page, paging, () -> orders.count(customer, null)).map(OrderView::forStaff);
+        return PageOf.of(
+                views.listForStaff(staff, page), paging, () -> orders.count(customer, null));
     }
 
     /// @param id the customer ID
@@ -222,7 +227,7 @@ class CustomerOrderController {
         var accepted =
                 ResponseEntity.accepted()
                         .location(URI.create("/api/orders/" + order.id()))
-                        .body(OrderView.forStaff(order));
+                        .body(views.forStaff(staff, order));
         var replayed = newOrders.placeOnce(staff, request, body, order, accepted);
         return replayed == null ? accepted : replayed;
     }

@@ -159,12 +159,14 @@ class OrderController {
                         body, caller.id(), caller.confirmedMailboxHash(), caller.groups(), null);
         var timeout = Preference.wait(prefer);
         try (var watch = watchers.watch(order.id())) {
-            var accepted = accepted(order, null);
+            var accepted = accepted(caller, order, null);
             var replayed = newOrders.placeOnce(caller, request, body, order, accepted);
             if (replayed != null) {
-                return timeout == null ? replayed : awaitOutcome(replayed, timeout);
+                return timeout == null ? replayed : awaitOutcome(caller, replayed, timeout);
             }
-            return timeout == null ? accepted : accepted(watch.await(timeout, order), timeout);
+            return timeout == null
+                    ? accepted
+                    : accepted(caller, watch.await(timeout, order), timeout);
         }
     }
 
@@ -201,21 +203,24 @@ class OrderController {
                 caller, request, orderFactory.buildOrder(body, customer, null, List.of(), null));
     }
 
-    private static ResponseEntity<OrderView> accepted(Order order, @Nullable Duration timeout) {
+    private ResponseEntity<OrderView> accepted(
+            Caller caller, Order order, @Nullable Duration timeout) {
         var builder = ResponseEntity.accepted().location(URI.create("/api/orders/" + order.id()));
         if (timeout != null) {
             builder.header("Preference-Applied", "wait=" + timeout.toSeconds());
         }
-        return builder.body(OrderView.of(order));
+        return builder.body(views.of(caller, order));
     }
 
     /// A retry with `Prefer: wait` also waits for the saga's outcome.
-    private ResponseEntity<?> awaitOutcome(ResponseEntity<?> replayed, Duration timeout) {
+    private ResponseEntity<?> awaitOutcome(
+            Caller caller, ResponseEntity<?> replayed, Duration timeout) {
         var location = Objects.requireNonNull(replayed.getHeaders().getLocation()).getPath();
         var id = new OrderId(UUID.fromString(location.substring(location.lastIndexOf('/') + 1)));
         try (var watch = watchers.watch(id)) {
             var order = orders.find(id).orElseThrow();
             return accepted(
+                    caller,
                     order.status() == OrderStatus.PENDING ? watch.await(timeout, order) : order,
                     timeout);
         }
@@ -237,7 +242,8 @@ class OrderController {
         }
         var after = paging.after() == null ? null : new OrderId(paging.after());
         var page = orders.of(caller.id(), status, after, paging.offset(), paging.size());
-        return PageOf.of(page, paging, () -> orders.count(caller.id(), status)).map(OrderView::of);
+        return PageOf.of(
+                views.listOwn(caller, page), paging, () -> orders.count(caller.id(), status));
     }
 
     /// @param id the order ID
@@ -267,6 +273,6 @@ class OrderController {
     @GetMapping("/{id}")
     OrderView find(Caller caller, @PathVariable UUID id) {
         var order = OrderAccess.asCustomerOrStaff(orders, caller, id);
-        return views.forCustomerOrStaff(caller, order);
+        return views.withSkus(caller, order);
     }
 }

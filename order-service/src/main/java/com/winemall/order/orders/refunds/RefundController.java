@@ -53,8 +53,6 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/orders/{id}/refunds")
 class RefundController {
 
-    private static final Problem NOT_REFUNDABLE =
-            new Problem("NOT_REFUNDABLE", 409, "The order cannot be refunded");
     private static final Problem REFUND_TOO_LARGE =
             new Problem("REFUND_TOO_LARGE", 422, "The refund exceeds the refundable amount");
 
@@ -148,7 +146,7 @@ class RefundController {
                     ResponseEntity.created(URI.create("/api/orders/" + id + "/refunds"))
                             .body(viewOf(new OrderId(id), adjustment, caller));
             case Outcome.NotPossible(var order, var detail) ->
-                    throw OrderProblem.rejected(NOT_REFUNDABLE, detail, order);
+                    throw OrderProblem.rejected(OrderProblem.NOT_REFUNDABLE, detail, order);
             case Outcome.TooMuch(var detail) ->
                     throw new ProblemException(REFUND_TOO_LARGE, detail);
 

@@ -168,10 +168,10 @@ public class OrderRepository {
                 .set();
     }
 
-    /// Returns the orders in a box, the oldest first.
-    public List<Order> inBox(OrderId boxId) {
-        return jdbc.sql(SELECT + "where box_id = :id order by id")
-                .param("id", boxId.value())
+    /// Returns the orders in these boxes, the oldest first.
+    public List<Order> inBoxes(Set<OrderId> boxIds) {
+        return jdbc.sql(SELECT + "where box_id = any(:ids::uuid[]) order by id")
+                .param("ids", texts(boxIds, OrderId::value))
                 .query(OrderRowMapper::order)
                 .list();
     }

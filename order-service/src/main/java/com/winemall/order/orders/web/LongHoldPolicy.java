@@ -18,14 +18,18 @@ public class LongHoldPolicy {
         this.users = users;
     }
 
+    /// An undecided order, or one whose payment fails, may be unpaid by the time it is locked.
+    static boolean appliesTo(Order order) {
+        return order.status().awaitsSagaOutcome() || order.status().awaitsPayment();
+    }
+
     /// Checks a request that would move the deadline to pay. Call it before the transaction,
     /// because it queries user-service if staff act for the customer.
     ///
     /// @throws ProblemException `EMAIL_NOT_CONFIRMED` for the customer, and
     ///   `CUSTOMER_NOT_CONFIRMED` for staff
     public void requireConfirmedAddress(Order order, Caller caller) {
-        // An undecided order, or one whose payment fails, may be unpaid by the time it is locked.
-        if (!order.status().awaitsSagaOutcome() && !order.status().awaitsPayment()) {
+        if (!appliesTo(order)) {
             return;
         }
         if (order.customerId().equals(caller.id())) {

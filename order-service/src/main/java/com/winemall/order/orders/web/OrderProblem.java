@@ -24,6 +24,11 @@ public interface OrderProblem {
                     403,
                     "Staff cannot both enter a sale and decide about it");
     Problem NOT_CANCELLABLE = new Problem("NOT_CANCELLABLE", 409, "The order cannot be cancelled");
+    Problem NOT_WITHDRAWABLE = new Problem("NOT_WITHDRAWABLE", 409, "The wine cannot be returned");
+    Problem NOT_REFUNDABLE = new Problem("NOT_REFUNDABLE", 409, "The order cannot be refunded");
+    Problem NOT_REPLACEABLE = new Problem("NOT_REPLACEABLE", 409, "The bottles cannot be replaced");
+    Problem NOT_REINSTATABLE =
+            new Problem("NOT_REINSTATABLE", 409, "The order cannot be reinstated");
     Problem PAYMENT_DECLINED = new Problem("PAYMENT_DECLINED", 402, "The payment was declined");
     Problem PAYMENT_ACTION_REQUIRED =
             new Problem("PAYMENT_ACTION_REQUIRED", 402, "The payment needs one more step");
@@ -171,10 +176,6 @@ public interface OrderProblem {
                 yield rejected(NOT_PAYABLE, "The order is " + order.status() + cause, order);
             }
         };
-    }
-
-    static ProblemException wrongStatus(Order order) {
-        return rejected(WRONG_STATUS, "The order is " + order.status(), order);
     }
 
     static ProblemException rejected(Problem problem, String detail, Order order) {

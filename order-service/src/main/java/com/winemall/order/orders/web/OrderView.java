@@ -23,7 +23,6 @@ import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.pricing.Conditions;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.pricing.VatRate;
-import com.winemall.starter.web.Caller;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
@@ -37,6 +36,10 @@ import org.jspecify.annotations.Nullable;
 /// @param status the order status. `PENDING`: being processed. `BACKORDERED`: on backorder.
 ///   `NOTPAYED`: awaiting payment. `PAYING`: payment in progress. `PREPARING`: paid. `SHIPPING`:
 ///   shipped. `READY`: ready for pick-up
+/// @param displayStatus the state to show. It is the `status`, or else `PACKED`, `ON_HOLD` (paid,
+///   in the shop, and with a `hold` other than `POSTPONED`), `WITHDRAWN` (the customer has
+///   withdrawn from all of it, and the shop has yet to settle that) or `REFUNDED`
+/// @param actions what the caller can do with the order now
 /// @param reason why the order ended without being fulfilled
 /// @param items what to show of the order: each mixed case, and then the singles of each wine, with
 ///   what was refunded of them
@@ -76,6 +79,8 @@ import org.jspecify.annotations.Nullable;
 /// @param confirmedAge the minimum age that the customer confirmed, in years
 /// @param conditions the conditions in force when the order was placed; may be absent from the
 ///   response that creates the order
+/// @param paid true if the order is paid in full, and no hold puts its payment in question;
+///   otherwise absent
 /// @param placedBy the staff member who placed the order on the customer's behalf
 /// @param hold why fulfilment is blocked. `DISPUTE`: its payment is disputed, or the bank reversed
 ///   its transfer. `REVIEW`: related to another customer's order. `BLOCKED_MAILBOX` (staff only):
@@ -112,6 +117,8 @@ import org.jspecify.annotations.Nullable;
 public record OrderView(
         OrderId id,
         OrderStatus status,
+        DisplayStatus displayStatus,
+        OrderActions actions,
         @Nullable CancelReason reason,
         List<OrderItemView> items,
         List<LineView> lines,
@@ -139,6 +146,7 @@ public record OrderView(
         @Nullable String termsVersion,
         @Nullable Integer confirmedAge,
         @Nullable AgreedConditions conditions,
+        @Nullable Boolean paid,
         @Nullable String placedBy,
         @Nullable FulfilmentHold hold,
         @Nullable Fulfilment guestFulfilment,
@@ -160,28 +168,26 @@ public record OrderView(
         @Nullable List<OrderCase> cases,
         @Nullable List<RequestedCase> requestedCases) {
 
+    /// Returns the customer's view without actions. [OrderViewAssembler] adds those.
     public static OrderView of(Order order) {
-        return view(order, false, false, Map.of());
+        return view(order, false, false, Map.of(), OrderActions.NONE);
+    }
+
+    /// Returns the staff's view without actions.
+    public static OrderView forStaff(Order order) {
+        return view(order, true, true, Map.of(), OrderActions.NONE);
     }
 
     /// Customers see the pick-up code of their own order; staff see the customer's id instead.
-    /// Staff also see the entries of money in their own orders, such as the trial order.
-    public static OrderView of(Order order, Caller caller) {
-        return order.customerId().equals(caller.id())
-                ? view(order, false, caller.isStaff(), Map.of())
-                : forStaff(order);
-    }
-
-    public static OrderView forStaff(Order order) {
-        return forStaff(order, Map.of());
-    }
-
-    static OrderView forStaff(Order order, Map<ProductId, String> skus) {
-        return view(order, true, true, skus);
-    }
-
-    private static OrderView view(
-            Order order, boolean forStaff, boolean showsLedger, Map<ProductId, String> skus) {
+    ///
+    /// @param showsLedger whether to include the entries of money
+    static OrderView view(
+            Order order,
+            boolean forStaff,
+            boolean showsLedger,
+            Map<ProductId, String> skus,
+            OrderActions actions) {
+        var hold = forStaff || order.hold() != FulfilmentHold.BLOCKED_MAILBOX ? order.hold() : null;
         var byStaff =
                 order.progress().reason() == CancelReason.OPERATOR
                         ? order.progress().cancellation()
@@ -192,6 +198,8 @@ public record OrderView(
         return new OrderView(
                 order.id(),
                 order.status(),
+                DisplayStatus.of(order, hold),
+                actions,
                 order.progress().reason(),
                 OrderItemView.allOf(order.billing()),
                 order.bill().remainingLines().stream().map(it -> LineView.of(it, skus)).toList(),
@@ -223,8 +231,9 @@ public record OrderView(
                 order.checkout().termsVersion(),
                 order.checkout().confirmedAge(),
                 conditions == null ? null : AgreedConditions.of(conditions),
+                order.isPaidBeyondQuestion() ? true : null,
                 placedBy == null ? null : placedBy.name(),
-                forStaff || order.hold() != FulfilmentHold.BLOCKED_MAILBOX ? order.hold() : null,
+                hold,
                 forStaff && order.hold() == FulfilmentHold.REDIRECTED
                         ? order.placement().claimedFulfilment()
                         : null,

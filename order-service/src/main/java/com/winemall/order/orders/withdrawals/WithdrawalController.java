@@ -15,13 +15,13 @@ import com.winemall.order.orders.core.rules.WithdrawalRules.Outcome;
 import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.OrderAccess;
+import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
-import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.input.StrictBody;
@@ -55,9 +55,6 @@ import org.springframework.web.bind.annotation.RestController;
 
 @RestController
 class WithdrawalController {
-
-    static final Problem NOT_WITHDRAWABLE =
-            new Problem("NOT_WITHDRAWABLE", 409, "The wine cannot be returned");
 
     private final OrderChangeService orderChanges;
     private final WithdrawalRepository withdrawals;
@@ -266,7 +263,7 @@ class WithdrawalController {
             case Outcome.Done(var withdrawal) -> withdrawal;
 
             case Outcome.NotPossible(var detail) ->
-                    throw new ProblemException(NOT_WITHDRAWABLE, detail);
+                    throw new ProblemException(OrderProblem.NOT_WITHDRAWABLE, detail);
         };
     }
 

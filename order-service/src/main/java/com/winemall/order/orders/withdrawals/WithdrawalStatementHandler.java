@@ -7,6 +7,7 @@ import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.WithdrawalRules.Outcome;
+import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.withdrawals.WithdrawalStatement.Status;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.messaging.Outgoing;
@@ -22,7 +23,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Records and settles the statements of the withdrawal function (Directive 2011/83/EU, article
 /// 11a). The sender may be a stranger, so a statement never cancels, refunds or redirects an order.
-/// At most it starts returns, of which the customer and the merchant are notified.
+/// At most it holds it and starts returns, of which the customer and the merchant are notified.
 @Component
 @Transactional
 class WithdrawalStatementHandler {
@@ -91,9 +92,13 @@ class WithdrawalStatementHandler {
         if (statement.status() != Status.OPEN) {
             return Optional.of(eventOf(statement, null, false));
         }
+        var earlier = statements.of(order.id());
+        if (earlier.isEmpty()) {
+            locked.holds().holdForStatement();
+        }
         var rules = locked.withdrawals();
         boolean isStarted =
-                statements.of(order.id()).stream().noneMatch(it -> it.status() == Status.ACCEPTED)
+                earlier.stream().noneMatch(it -> it.status() == Status.ACCEPTED)
                         && rules.acceptStatement(statement.receivedAt()) instanceof Outcome.Done;
         var matched =
                 rules.coversWholeOrder()
@@ -150,7 +155,7 @@ class WithdrawalStatementHandler {
         var outcome = locked.withdrawals().acceptStatement(statement.receivedAt());
         if (outcome instanceof Outcome.NotPossible(var detail)
                 && !locked.withdrawals().coversWholeOrder()) {
-            throw new ProblemException(WithdrawalController.NOT_WITHDRAWABLE, detail);
+            throw new ProblemException(OrderProblem.NOT_WITHDRAWABLE, detail);
         }
         return statements.update(statement.accepted(locked.order().id(), clock.instant()));
     }
@@ -175,8 +180,7 @@ class WithdrawalStatementHandler {
     private static void requireOpen(WithdrawalStatement statement) {
         if (statement.status() != Status.OPEN) {
             throw new ProblemException(
-                    WithdrawalController.NOT_WITHDRAWABLE,
-                    "The statement is " + statement.status());
+                    OrderProblem.NOT_WITHDRAWABLE, "The statement is " + statement.status());
         }
     }
 }

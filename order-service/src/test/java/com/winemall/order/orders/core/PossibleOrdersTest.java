@@ -36,7 +36,9 @@ import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundState;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OfflinePaymentRules;
+import com.winemall.order.orders.web.ActionReader;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.tokens.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +59,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Applies every rule to every order until no new kind of order appears. `PossibleOrdersIT` of the
 /// gateway renders those of [#FILE]; `-Dwinemall.orders.write=true` writes it again.
@@ -415,11 +418,20 @@ class PossibleOrdersTest {
 
     private static String json(StoredOrder it) {
         var refunds = it.refunds.values().stream().map(Refund::state).toList();
-        var json = JSON.writeValueAsString(new Possible(OrderView.forStaff(it.order), refunds));
+        // An administrator's own order has the actions of both customers and staff.
+        var reader =
+                new ActionReader(CUSTOMER, Set.of(Role.ADMIN, Role.CELLAR, Role.SUPPORT), true);
+        var actions =
+                it.copy()
+                        .change(locked ->
+                                reader.applicableActionsOn(locked.order(), locked.batch().facts()));
+        ObjectNode order = JSON.valueToTree(OrderView.forStaff(it.order));
+        var json =
+                JSON.writeValueAsString(new Possible(order.putPOJO("actions", actions), refunds));
         // The frontend's tests know this wine, and not the other.
         return json.replace(
                 StoredOrder.ALMAVIVA.toString(), "018f0000-0000-7000-8000-000000000001");
     }
 
-    record Possible(OrderView order, List<RefundState> refunds) {}
+    record Possible(ObjectNode order, List<RefundState> refunds) {}
 }

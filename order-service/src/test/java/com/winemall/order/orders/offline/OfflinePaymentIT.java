@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 @OrderServiceTest
@@ -267,6 +268,55 @@ class OfflinePaymentIT {
                     .param(sale)
                     .update();
         }
+    }
+
+    @Test
+    void staff_see_both_the_entries_and_the_code_of_their_own_order() {
+        var order =
+                shop.admin
+                        .post(
+                                "/api/orders",
+                                "{\"lines\":%s}"
+                                        .formatted(
+                                                JsonMapper.shared().writeValueAsString(Shop.LINES)))
+                        .orderId();
+        shop.saga.send(Shop.completed(order, Shop.DISCOUNT, 0, Shop.WINDOW));
+        shop.admin.awaitStatus(order, "NOTPAYED");
+        chosen(order, "AT_PICKUP", shop.admin);
+
+        var own = shop.admin.get(order);
+
+        assertThat(own.has("/offlinePayment/entries")).isTrue();
+        assertThat(own.has("pickupCode")).isTrue();
+        assertThat(shop.as(shop.admin.id()).get(order).has("/offlinePayment/entries")).isFalse();
+    }
+
+    @Test
+    void a_transfer_that_arrives_after_the_withdrawal_form_does_not_ship(
+            @Autowired InMemoryUserClient users) {
+        var email = users.add(shop.customer.id(), "Ada", true).email();
+        var order = shop.paymentRequested();
+        chosen(order, "TRANSFER", shop.customer);
+        shop.visitor
+                .post(
+                        "/api/withdrawal-statements",
+                        "{\"name\":\"Ada\",\"orderNumber\":\"%s\",\"email\":\"%s\"}"
+                                .formatted(order.number(), email))
+                .expect(202);
+        await().until(() -> shop.get(order).has("hold"));
+
+        var entry =
+                "{\"id\":\"%s\",\"kind\":\"RECEIVED\",\"means\":\"TRANSFER\",\"amount\":%d}"
+                        .formatted(UUID.randomUUID(), Shop.TOTAL);
+        var response = inBackground(() -> staff.post(order, "money-entries", entry));
+        shop.saga.await(order, PaymentAuthorized.class);
+        shop.saga.commitStock(order);
+        response.join().expect(200);
+        shop.customer.awaitStatus(order, "PREPARING");
+
+        assertThat(shop.get(order).text("hold")).isEqualTo("WITHDRAWAL");
+        assertThat(shop.get(order).text("displayStatus")).isEqualTo("WITHDRAWN");
+        staff.post(order, "readiness").assertProblem(409, "ORDER_ON_HOLD");
     }
 
     private void save(String section, String value) {

@@ -29,6 +29,7 @@ class CustomerOrderControllerTest {
                         new TokenSeparationOfDuties(),
                         new AgeCheck(() -> adultCheck),
                         null,
+                        null,
                         null);
         var body =
                 new NewOrder(

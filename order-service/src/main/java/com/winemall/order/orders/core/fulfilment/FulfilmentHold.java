@@ -26,8 +26,9 @@ public enum FulfilmentHold {
     /// or another paid order releases them. The holds above take precedence.
     SHORT,
 
-    /// The customer has withdrawn from bottles that are still in the shop. The hold ends when no
-    /// request is open, or when staff release it. The holds above take precedence.
+    /// The customer has withdrawn from bottles that are still in the shop, even before paying. The
+    /// hold ends when the last open return is settled, or when staff release it. The holds above
+    /// take precedence.
     WITHDRAWAL,
 
     /// An account has claimed a guest's order and may not be its buyer: it has changed the address

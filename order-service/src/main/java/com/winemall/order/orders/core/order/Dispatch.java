@@ -93,6 +93,11 @@ public final class Dispatch {
         }
     }
 
+    /// Returns whether staff have yet to compare the bottles in the shop with the changed order.
+    public boolean hasUncheckedContents() {
+        return order.status().isInShop() && order.handover().contentsChangedAt() != null;
+    }
+
     @Internal
     public void markContentsChecked() {
         order.changeHandover(it -> it.withContentsChangedAt(null));

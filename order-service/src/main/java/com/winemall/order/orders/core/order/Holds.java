@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param paymentHold `TEST_PAYMENT`, `DISPUTE`, `CHARGEBACK` or null
 /// @param inDoubt whether the order's records may be inconsistent, which also blocks refunds
+/// @param unitsWithdrawn the units in open returns, which `OrderBatch` counts
 /// @param postponedUntil the start of the first day on which the order may ship; null from then on
 @RecordBuilder
 public record Holds(
@@ -19,6 +20,7 @@ public record Holds(
         boolean inDoubt,
         boolean isShort,
         boolean heldForWithdrawal,
+        int unitsWithdrawn,
         boolean heldForRedirection,
         @Nullable Instant postponedUntil)
         implements HoldsBuilder.With {
@@ -28,8 +30,11 @@ public record Holds(
     /// Returns the hold that takes precedence in this status. Others may remain when it ends.
     public @Nullable FulfilmentHold first(OrderStatus status, boolean isMoneyMissing) {
         var inAnyStatus = inAnyStatus();
-        if (inAnyStatus != null || !status.isPaid()) {
+        if (inAnyStatus != null) {
             return inAnyStatus;
+        }
+        if (!status.isPaid()) {
+            return heldForWithdrawal && !status.isEnded() ? FulfilmentHold.WITHDRAWAL : null;
         }
         if (inDoubt) {
             return FulfilmentHold.IN_DOUBT;
@@ -51,7 +56,20 @@ public record Holds(
                 : null;
     }
 
-    /// Like [#first], but without the holds that apply only while the order is paid.
+    /// Returns the holds that remain when staff release this one. Only a hold that waits for their
+    /// decision ends that way.
+    public Holds released(@Nullable FulfilmentHold hold) {
+        return switch (hold) {
+            case REVIEW -> withHeldForReview(false);
+            case BLOCKED_MAILBOX -> withHeldForBlockedMailbox(false);
+            case WITHDRAWAL -> withHeldForWithdrawal(false);
+            case REDIRECTED -> withHeldForRedirection(false);
+            case TEST_PAYMENT, DISPUTE, CHARGEBACK, IN_DOUBT, SHORT, UNPAID, POSTPONED -> this;
+            case null -> this;
+        };
+    }
+
+    /// Like [#first], but without the holds that depend on the order's status.
     public @Nullable FulfilmentHold inAnyStatus() {
         if (paymentHold != null) {
             return paymentHold;

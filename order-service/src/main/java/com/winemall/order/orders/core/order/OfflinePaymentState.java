@@ -27,6 +27,12 @@ public final class OfflinePaymentState {
                 && order.offlinePayment().method() == PaymentMethod.AT_PICKUP;
     }
 
+    /// Returns whether the bank may have reversed money that staff have recorded.
+    public boolean isReversed() {
+        return order.offlinePayment() != null
+                && !order.offlinePayment().reversedEntries().isEmpty();
+    }
+
     /// Returns whether the order is NOTPAYED although staff have recorded enough money.
     public boolean isCovered() {
         return order.offlinePayment() != null

@@ -87,7 +87,10 @@ public final class Order {
         var basis = billing().basis().forSuccessor(lines);
         return new Order(
                 pending.withConditions(conditions())
-                        .withHolds(Holds.NONE.withPostponedUntil(holds().postponedUntil()))
+                        .withHolds(
+                                Holds.NONE
+                                        .withPostponedUntil(holds().postponedUntil())
+                                        .withHeldForWithdrawal(holds().heldForWithdrawal()))
                         .withOfflinePayment(ledger)
                         .withBilling(pending.billing().withBasis(basis)));
     }
@@ -287,6 +290,13 @@ public final class Order {
     }
 
     @Internal
+    public void countUnitsWithdrawn(int units) {
+        if (units != holds().unitsWithdrawn()) {
+            revision.edit(Change.INTERNAL, it -> it.withHolds(holds().withUnitsWithdrawn(units)));
+        }
+    }
+
+    @Internal
     public void setInDoubt(boolean inDoubt) {
         revision.edit(Change.BY_AUDIT, it -> it.withHolds(holds().withInDoubt(inDoubt)));
     }
@@ -426,17 +436,26 @@ public final class Order {
         return billing().refunded() || (status().isDispatched() && bill().units() == 0);
     }
 
+    /// Whether the shop has all its money, and no hold concerns the payment.
+    public boolean isPaidBeyondQuestion() {
+        return status().isPaid()
+                && offline().moneyMissing() == 0
+                && holds().paymentHold() == null
+                && !holds().inDoubt();
+    }
+
+    /// Whether its customer has withdrawn from all of it, and the shop has yet to settle that. An
+    /// order that is held without a return has a withdrawal statement, which covers all of it.
+    public boolean isWithdrawn() {
+        return holds().unitsWithdrawn() == 0
+                ? holds().heldForWithdrawal()
+                        && (status() == OrderStatus.NOTPAYED || status().isInShop())
+                : holds().unitsWithdrawn() >= bill().units();
+    }
+
     /// Returns the hold that takes precedence. Others may remain when it ends.
     public @Nullable FulfilmentHold hold() {
         return holds().first(status(), offline().moneyMissing() > 0);
-    }
-
-    /// Returns whether only staff can cancel the order. A customer cannot cancel one that has gone
-    /// to the cellar, because its parcel may be leaving.
-    public boolean needsStaffFor(Cancellation cancellation) {
-        return status() == OrderStatus.PREPARING
-                && handover().inCellarSince() != null
-                && cancellation.reason() == CancelReason.CUSTOMER_REQUEST;
     }
 
     public OfflinePaymentState offline() {
@@ -556,6 +575,10 @@ public final class Order {
 
         public Cancellation(CancelReason reason, @Nullable String note) {
             this(reason, note, null);
+        }
+
+        public boolean byStaff() {
+            return reason != CancelReason.CUSTOMER_REQUEST;
         }
     }
 }

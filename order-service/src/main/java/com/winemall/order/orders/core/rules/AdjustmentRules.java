@@ -4,6 +4,7 @@ import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.order.WithdrawalReason;
+import com.winemall.order.orders.core.actions.OrderAction;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.billing.AdjustOrder.Outcome;
 import com.winemall.order.orders.core.billing.Adjustment;
@@ -30,11 +31,6 @@ import org.jspecify.annotations.Nullable;
 /// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record AdjustmentRules(Order order, OrderBatch batch) {
 
-    static final String PACKED =
-            "The order is being packed. Withdraw from it, or ask the shop to cancel it";
-    private static final String IN_DOUBT =
-            "The shop is checking the records of this order. No part of it can be refunded until that is done";
-
     private static final String FOR_NOTHING =
             "Nothing would be refunded, because the rest would lose a discount or free delivery that is worth as much as these bottles";
 
@@ -44,28 +40,25 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         if (wereRemoved(lines) || order.status() == OrderStatus.CANCELLED) {
             return new Outcome.Settled(order);
         }
-        if (!order.status().isImmediatelyCancellable()) {
-            return notPossible("The order is " + order.status());
-        }
-        if (order.needsStaffFor(cancellation)) {
-            return notPossible(PACKED);
-        }
         var split = LineSplit.of(order.lines(), lines).orElse(null);
+        boolean takesAll =
+                order.status().isImmediatelyCancellable()
+                        && (split == null || split.isEverything());
+        var refusal =
+                batch.actions(order, cancellation.byStaff())
+                        .refusalOf(takesAll ? OrderAction.CANCEL : OrderAction.CANCEL_ITEMS);
+        if (refusal.isPresent()) {
+            return notPossible(refusal.get().detail());
+        }
         if (split == null) {
             return tooManyBottles();
         }
-        if (split.isEverything()) {
-            if (new BoxRules(order, batch).prevents(cancellation)) {
-                return notPossible(BoxRules.HAS_ADDED_ORDERS);
-            }
+        if (takesAll) {
             new ConsequenceRules(order, batch).end(cancellation);
             return new Outcome.Settled(order);
         }
         boolean isPaid = captured() != null;
-        if (isPaid && order.holds().inDoubt()) {
-            return notPossible(IN_DOUBT);
-        }
-        boolean isCustomer = cancellation.reason() == CancelReason.CUSTOMER_REQUEST;
+        boolean isCustomer = !cancellation.byStaff();
         if (isCustomer
                 && Bottles.sum(split.remaining(), LineItem::bottles).count()
                         < order.billing().minimumBottlesRemaining(order.terms())) {
@@ -246,17 +239,14 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
     }
 
     private Optional<Outcome> refundRejection() {
-        if (captured() == null) {
-            return Optional.of(
-                    notPossible(
-                            "The order is " + order.status() + " and has no payment to refund"));
-        }
-        if (order.holds().inDoubt()) {
-            return Optional.of(notPossible(IN_DOUBT));
-        }
-        return new DisputeRules(order, batch).blocksRefunds()
-                ? Optional.of(notPossible("The payment is disputed. Wait for the bank's decision"))
-                : Optional.empty();
+        return batch.staffActions(order)
+                .refusalOf(OrderAction.REFUND)
+                .map(it -> notPossible(it.detail()))
+                // Only inconsistent records leave a paid order without its payment.
+                .or(() ->
+                        captured() == null
+                                ? Optional.of(notPossible("The order has no payment to refund"))
+                                : Optional.empty());
     }
 
     private List<Withdrawal> withdrawn(LineSplit split, boolean separateFromWithdrawals) {

@@ -89,21 +89,8 @@ public record DisputeRules(Order order, OrderBatch batch) {
         return order.holds().paymentHold() != null && isUndecided();
     }
 
-    /// Like [#isOpen], but ignores inquiries, during which the provider still accepts refunds.
-    boolean blocksRefunds() {
-        return isOpen()
-                && (isHeldForReversal()
-                        || with(DisputeStatus.OPEN).stream().anyMatch(Dispute::blocksRefunds));
-    }
-
-    /// Returns whether the bank may have reversed money that staff have recorded.
-    boolean isHeldForReversal() {
-        var offline = order.offlinePayment();
-        return offline != null && !offline.reversedEntries().isEmpty();
-    }
-
     private boolean isUndecided() {
-        return isHeldForReversal() || !with(DisputeStatus.OPEN).isEmpty();
+        return order.offline().isReversed() || !with(DisputeStatus.OPEN).isEmpty();
     }
 
     void updateHold() {

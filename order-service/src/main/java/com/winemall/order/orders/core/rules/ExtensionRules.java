@@ -1,7 +1,9 @@
 package com.winemall.order.orders.core.rules;
 
+import com.winemall.order.orders.core.actions.Obstacle;
+import com.winemall.order.orders.core.actions.OrderAction;
+import com.winemall.order.orders.core.actions.Refusal;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.core.order.OrderStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -11,9 +13,6 @@ import java.util.Objects;
 ///
 /// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record ExtensionRules(Order order, OrderBatch batch) {
-
-    /// WCAG 2.2.1 requires that a user can extend a time limit at least ten times.
-    private static final int EXTENSIONS_MAX = 10;
 
     /// Staff can set a deadline up to this far ahead. The limit catches a mistyped year.
     private static final Duration AHEAD_MAX = Duration.ofDays(90);
@@ -26,17 +25,14 @@ public record ExtensionRules(Order order, OrderBatch batch) {
     ///
     /// @param hasBackorders whether a backorder waits for one of the order's wines
     public Outcome request(boolean hasBackorders) {
-        if (order.status() != OrderStatus.NOTPAYED
-                || order.isOverdue(batch.now)
-                || order.deadline().graceEndsAt() != null
-                || order.offlinePayment() != null) {
-            return new Outcome.WrongStatus(order);
+        var actions = batch.customerActions(order);
+        var refusal = actions.refusalOf(OrderAction.EXTEND_PAYMENT);
+        if (refusal.isPresent()) {
+            return new Outcome.Refused(refusal.get());
         }
-        if (order.terms().saleId() != null || hasBackorders) {
-            return new Outcome.OthersWaiting(order);
-        }
-        if (order.deadline().extensions() >= EXTENSIONS_MAX) {
-            return new Outcome.LimitReached(order);
+        if (hasBackorders) {
+            return new Outcome.Refused(
+                    actions.refusal(OrderAction.EXTEND_PAYMENT, Obstacle.OTHERS_WAITING));
         }
         order.countExtension();
         deadlines().moveTo(deadlines().current().plus(batch.settings.timesToPay().paymentWindow()));
@@ -46,9 +42,9 @@ public record ExtensionRules(Order order, OrderBatch batch) {
     /// Sets the later deadline that staff have chosen. Other customers who wait for the wine do not
     /// prevent it.
     public Outcome extendTo(Instant later) {
-        boolean isPayable = order.status() == OrderStatus.NOTPAYED && !order.isOverdue(batch.now);
-        if (!isPayable && order.status() != OrderStatus.READY) {
-            return new Outcome.WrongStatus(order);
+        var refusal = batch.staffActions(order).refusalOf(OrderAction.EXTEND_DEADLINE);
+        if (refusal.isPresent()) {
+            return new Outcome.Refused(refusal.get());
         }
         var current = deadlines().current();
         var latest = batch.now.plus(AHEAD_MAX);
@@ -93,15 +89,9 @@ public record ExtensionRules(Order order, OrderBatch batch) {
 
         record Extended(Order order) implements Outcome {}
 
-        /// There are backorders for the wine, or the order belongs to a limited sale.
-        record OthersWaiting(Order order) implements Outcome {}
-
-        record LimitReached(Order order) implements Outcome {}
+        record Refused(Refusal refusal) implements Outcome {}
 
         /// Staff have chosen a deadline that is not between these two.
         record OutOfRange(Instant earliest, Instant latest) implements Outcome {}
-
-        /// The order cannot be paid or collected now.
-        record WrongStatus(Order order) implements Outcome {}
     }
 }

@@ -2,9 +2,11 @@ package com.winemall.order.orders.core.rules;
 
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.pricing.DeliveryRate;
+import com.winemall.order.orders.core.actions.Obstacle;
+import com.winemall.order.orders.core.actions.OrderAction;
+import com.winemall.order.orders.core.actions.Refusal;
 import com.winemall.order.orders.core.billing.BoxMember;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
-import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.order.FulfilmentSettings;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
@@ -16,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Sets an order's delivery method and destination. [ShippingRules] and [PickupRules] then fulfil
-/// it, unless [HoldRules] blocks it. All of them report rejections as an [Outcome].
+/// it, if `ActionRules` allows that. All of them report rejections as an [Outcome].
 ///
 /// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record FulfilmentRules(Order order, OrderBatch batch) {
@@ -25,8 +27,11 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
     /// on a waitlist, begin without a checkout. The choice is rejected while a payment is in
     /// progress, because it may change the amount.
     public Outcome choose(Fulfilment requested) {
-        // A free order skips the payment, which would have required the address first.
-        if (order.status() == OrderStatus.PREPARING && settings().lacksAddress(order)) {
+        var refusal = batch.customerActions(order).refusalOf(OrderAction.CHOOSE_FULFILMENT);
+        if (refusal.isPresent()) {
+            return new Outcome.Refused(refusal.get());
+        }
+        if (order.status() == OrderStatus.PREPARING) {
             if (costsMore(requested)) {
                 return new Outcome.ZoneIsFixed();
             }
@@ -34,11 +39,9 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
             order.dispatch().choose(requested, vat, order.bill().deliveryCost());
             return new Outcome.Done(order);
         }
-        if (order.status() != OrderStatus.NOTPAYED) {
-            return new Outcome.WrongStatus(order);
-        }
+
         if (order.offline().paysAtPickup() && requested.type() == Fulfilment.Type.DELIVERY) {
-            return new Outcome.NotForDelivery(order);
+            return refused(OrderAction.CHOOSE_FULFILMENT, Obstacle.NOT_FOR_DELIVERY);
         }
         if (isBelowMinimumChargeWith(requested)) {
             return new Outcome.BelowMinimumCharge();
@@ -78,29 +81,23 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         return BoxMember.of(order).keptTotals().deliveryAt(rate);
     }
 
-    /// Changes the address and the note, which is possible until the order is packed. Staff can
-    /// also give an address to a paid order whose customer has chosen neither pick-up nor delivery.
+    /// Changes the address and the note.
     public Outcome changeAddress(Fulfilment requested, boolean byStaff) {
-        var status = order.status();
-        boolean isPaid = status == OrderStatus.PREPARING;
-        if (!isPaid && status != OrderStatus.NOTPAYED && status != OrderStatus.BACKORDERED) {
-            return new Outcome.WrongStatus(order);
-        }
-        if (!settings().canReachCustomerBy(order, Fulfilment.Type.DELIVERY)) {
-            return new Outcome.NotForDelivery(order);
-        }
-        if (order.fulfilment() == null
-                && !(isPaid && (byStaff || settings().lacksAddress(order)))) {
-            return new Outcome.NoAddress();
-        }
         // Staff save the same address to rebook an order that was wrongly booked as an export (ADR
         // 104).
-        if (requested.equals(order.fulfilment())
-                && !(byStaff && changesTaxOfPaidOrder(requested))) {
-            return new Outcome.Done(order);
+        boolean isUnchanged =
+                requested.equals(order.fulfilment())
+                        && !(byStaff && changesTaxOfPaidOrder(requested));
+        // A retry succeeds even if the order has been packed since.
+        var refusal =
+                batch.actions(order, byStaff)
+                        .refusalOf(OrderAction.CHANGE_ADDRESS)
+                        .filter(it -> !isUnchanged || it.obstacle() != Obstacle.ORDER_PACKED);
+        if (refusal.isPresent()) {
+            return new Outcome.Refused(refusal.get());
         }
-        if (isAddressFinal(byStaff)) {
-            return new Outcome.Packed();
+        if (isUnchanged) {
+            return new Outcome.Done(order);
         }
         if (!byStaff && changesTaxOfPaidOrder(requested)) {
             return new Outcome.CountryIsFixed();
@@ -113,16 +110,10 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         }
         var vat = new VatRules(order, batch).rebookTo(requested);
         order.dispatch().changeAddress(requested, vat);
-        if (isPaid) {
+        if (order.status() == OrderStatus.PREPARING) {
             batch.publish(OrderEvents.addressChanged(order, byStaff, batch.settings));
         }
         return new Outcome.Done(order);
-    }
-
-    /// Staff can correct the address of an order in the cellar, which then has to be packed before
-    /// it ships.
-    boolean isAddressFinal(boolean byStaff) {
-        return (byStaff ? order.handover().packedAt() : order.handover().inCellarSince()) != null;
     }
 
     /// An address can be corrected within its country, even if the shop has stopped sending there.
@@ -194,6 +185,10 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
                         || new VatRules(order, batch).changesAt(requested));
     }
 
+    private Outcome refused(OrderAction action, Obstacle obstacle) {
+        return new Outcome.Refused(batch.customerActions(order).refusal(action, obstacle));
+    }
+
     private FulfilmentSettings settings() {
         return batch.settings.fulfilment();
     }
@@ -215,26 +210,11 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
 
         record Done(Order order) implements Outcome {}
 
-        record WrongStatus(Order order) implements Outcome {}
-
-        record OnHold(FulfilmentHold hold) implements Outcome {}
-
-        /// A database has lost data, and no audit has identified the affected orders yet.
-        record ShippingStopped() implements Outcome {}
+        /// The order's state does not allow the action. The outcomes below reject its content.
+        record Refused(Refusal refusal) implements Outcome {}
 
         /// Without the delivery cost, the total would be less than the provider can charge.
         record BelowMinimumCharge() implements Outcome {}
-
-        /// The customer has chosen delivery, or the shop does not offer pick-up.
-        record NotForPickup(Order order) implements Outcome {}
-
-        /// The customer has chosen pick-up, or the shop does not offer delivery.
-        record NotForDelivery(Order order) implements Outcome {}
-
-        /// The order has no address, because its customer has not chosen delivery.
-        record NoAddress() implements Outcome {}
-
-        record Packed() implements Outcome {}
 
         /// Only staff change the country or the VAT of a paid order.
         record CountryIsFixed() implements Outcome {}
@@ -245,35 +225,11 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         /// The address is in none of the zones.
         record CountryNotServed() implements Outcome {}
 
-        record DeliveryNotOffered() implements Outcome {}
-
-        /// The other order cannot take this one into its box.
-        record BoxClosed() implements Outcome {}
-
-        /// Other orders share this order's parcel and its delivery cost.
-        record BoxIsShared() implements Outcome {}
-
-        /// The order shares its box, and not all orders in it are marked as packed.
-        record BoxNotPacked() implements Outcome {}
-
-        /// The address was changed after the payment, and the order has not been packed since.
-        record AddressNotChecked() implements Outcome {}
-
-        /// Units were cancelled or refunded after the payment, and the order has not been packed
-        /// since.
-        record ContentsNotChecked() implements Outcome {}
-
-        record Refunded() implements Outcome {}
+        /// The customer has no such order whose box this one could join.
+        record UnknownBox() implements Outcome {}
 
         /// The day of delivery is in the future, or before the order was placed.
         record ImpossibleDay() implements Outcome {}
-
-        /// The order replaces bottles that were refunded since, or whose payment is disputed or
-        /// lost.
-        record ReplacementNotPaidFor() implements Outcome {}
-
-        /// The customer has never chosen to pay at pick-up or by transfer.
-        record NoOfflinePayment() implements Outcome {}
 
         /// @param expected the outstanding amount, or the maximum refundable amount, in minor units
         record AmountDiffers(Order order, long expected) implements Outcome {}

@@ -2,13 +2,10 @@ package com.winemall.order.orders.core.rules;
 
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.core.pricing.LineItem;
-import com.winemall.order.orders.core.pricing.LineSplit;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Places and releases each [FulfilmentHold], and decides whether an order may be fulfilled.
+/// Places and releases each [FulfilmentHold]. `ActionTable` has the actions that it blocks.
 ///
 /// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record HoldRules(Order order, OrderBatch batch) {
@@ -31,15 +28,19 @@ public record HoldRules(Order order, OrderBatch batch) {
         }
     }
 
+    /// Holds an unpaid order whose customer has sent the withdrawal form. It can have no return
+    /// yet, and must not leave the shop if its money still arrives.
+    public void holdForStatement() {
+        if (order.status().awaitsSagaOutcome() || order.status().awaitsPayment()) {
+            setHeldForWithdrawal(true);
+        }
+    }
+
     /// Ends the hold that staff see, if it waits for their decision. Every other hold stays.
     public Outcome endReview() {
-        switch (order.hold()) {
-            case REVIEW -> change(() -> order.changeHolds(it -> it.withHeldForReview(false)));
-            case BLOCKED_MAILBOX ->
-                    change(() -> order.changeHolds(it -> it.withHeldForBlockedMailbox(false)));
-            case WITHDRAWAL -> setHeldForWithdrawal(false);
-            case REDIRECTED -> setHeldForRedirection(false);
-            case null, default -> {}
+        var remaining = order.holds().released(order.hold());
+        if (!remaining.equals(order.holds())) {
+            change(() -> order.changeHolds(_ -> remaining));
         }
         return new Outcome.Done(order);
     }
@@ -94,42 +95,5 @@ public record HoldRules(Order order, OrderBatch batch) {
 
     private void change(Runnable ofHold) {
         new DeadlineRules(order, batch).changeHold(ofHold);
-    }
-
-    /// Returns why the bottles of a paid order must stay in the shop, or null if they can leave.
-    @Nullable Outcome dispatchRejection() {
-        return order.hold() == null ? rejectionIgnoringHold() : new Outcome.OnHold(order.hold());
-    }
-
-    @Nullable Outcome rejectionIgnoringHold() {
-        if (batch.isShippingStopped()) {
-            return new Outcome.ShippingStopped();
-        }
-        if (isUnpaidReplacement()) {
-            return new Outcome.ReplacementNotPaidFor();
-        }
-        // The box may have been filled before units were cancelled or refunded.
-        return order.handover().contentsChangedAt() == null
-                ? null
-                : new Outcome.ContentsNotChecked();
-    }
-
-    /// Returns whether this is a replacement that must not ship, because the original bottles were
-    /// refunded or the payment is disputed or charged back.
-    private boolean isUnpaidReplacement() {
-        var id = order.placement().replaces();
-        if (id == null) {
-            return false;
-        }
-        var first = batch.otherOrders.of(Set.of(id)).iterator().next();
-        return !first.status().isDispatched()
-                || first.hold() != null
-                || first.isRefunded()
-                || LineSplit.of(
-                                first.lines(),
-                                order.bill().remainingLines().stream()
-                                        .map(LineItem::toOrderLine)
-                                        .toList())
-                        .isEmpty();
     }
 }

@@ -2,6 +2,7 @@ package com.winemall.order.orders.core.rules;
 
 import com.winemall.contracts.order.OrderEvent.OfflinePaymentRecorded;
 import com.winemall.contracts.order.PaymentMethod;
+import com.winemall.order.orders.core.actions.OrderAction;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.fulfilment.Pickup;
@@ -104,13 +105,19 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     /// @param acceptDifference whether staff accept an amount that differs from the outstanding
     ///   balance
     public Outcome record(NewEntry entry, boolean acceptDifference) {
-        if (order.offlinePayment() == null) {
-            return new Outcome.NoOfflinePayment();
-        }
-        if (ledger().entry(entry.id()).isPresent()) {
+        if (isRecorded(entry)) {
             return new Outcome.Done(order);
         }
         boolean isReceived = entry.kind() == MoneyEntry.Kind.RECEIVED;
+        var refusal =
+                batch.staffActions(order)
+                        .refusalOf(
+                                isReceived
+                                        ? OrderAction.RECORD_MONEY
+                                        : OrderAction.RECORD_REPAYMENT);
+        if (refusal.isPresent()) {
+            return new Outcome.Refused(refusal.get());
+        }
         long missing = order.offline().moneyMissing();
         if (!hasRoomFor(ledger(), isReceived ? entry.amount() : 0, missing)) {
             return new Outcome.TooManyEntries();
@@ -118,9 +125,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         if (isReceived && !acceptDifference && entry.amount() != missing) {
             return new Outcome.AmountDiffers(order, missing);
         }
-        if (!isReceived && new DisputeRules(order, batch).isHeldForReversal()) {
-            return new Outcome.OnHold(FulfilmentHold.DISPUTE);
-        }
+
         if (!isReceived && entry.amount() > order.offline().surplus()) {
             return new Outcome.AmountDiffers(order, order.offline().surplus());
         }
@@ -133,6 +138,10 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         return new Outcome.Done(order);
     }
 
+    private boolean isRecorded(NewEntry entry) {
+        return order.offlinePayment() != null && ledger().entry(entry.id()).isPresent();
+    }
+
     /// @param received the money that the new entry brings, in minor units
     /// @param missing the money that the order lacks, in minor units
     static boolean hasRoomFor(OfflinePayment ledger, long received, long missing) {
@@ -143,11 +152,12 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     /// Records a customer's payment at pick-up, unless something would prevent the hand-over.
     /// [PickupRules#collect] follows when the saga has committed the stock.
     public Outcome payAtPickup(@Nullable String code, NewEntry entry) {
-        if (order.offlinePayment() == null) {
-            return new Outcome.NoOfflinePayment();
-        }
-        if (ledger().entry(entry.id()).isPresent()) {
+        if (isRecorded(entry)) {
             return new Outcome.Done(order);
+        }
+        var refusal = batch.staffActions(order).refusalOf(OrderAction.RECORD_MONEY);
+        if (refusal.isPresent()) {
+            return new Outcome.Refused(refusal.get());
         }
         var rejection = new PickupRules(order, batch).checkAtPickup(code);
         return rejection == null ? record(entry, false) : rejection;
@@ -182,8 +192,9 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
 
     /// Records that the money is still in the account. Idempotent.
     public Outcome releaseReversalHold() {
-        if (order.offlinePayment() == null) {
-            return new Outcome.NoOfflinePayment();
+        var refusal = batch.staffActions(order).refusalOf(OrderAction.RECORD_MONEY);
+        if (refusal.isPresent()) {
+            return new Outcome.Refused(refusal.get());
         }
         ledger().reversedEntries().forEach(it -> change(ledger().with(it.reversed(null))));
         endHoldIfDecided();

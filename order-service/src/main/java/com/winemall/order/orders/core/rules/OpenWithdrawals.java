@@ -58,6 +58,11 @@ record OpenWithdrawals(Order order, OrderBatch batch) {
         releaseHoldIfSettled();
     }
 
+    /// Stores the count with the order, so that lists show its state without reading returns.
+    void countUnits() {
+        order.countUnitsWithdrawn(requestedUnits().stream().mapToInt(OrderLine::quantity).sum());
+    }
+
     /// Holds an order that is back in the shop, if a request is open.
     void shipmentUndone() {
         new HoldRules(order, batch).setHeldForWithdrawal(!requested().isEmpty());
@@ -72,8 +77,9 @@ record OpenWithdrawals(Order order, OrderBatch batch) {
         releaseHoldIfSettled();
     }
 
+    /// An order without any return is held for a withdrawal statement, which only staff settle.
     void releaseHoldIfSettled() {
-        if (order.holds().heldForWithdrawal() && requested().isEmpty()) {
+        if (order.holds().heldForWithdrawal() && requested().isEmpty() && !all().isEmpty()) {
             new HoldRules(order, batch).setHeldForWithdrawal(false);
         }
     }

@@ -2,6 +2,8 @@ package com.winemall.order.orders.core.rules;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent;
+import com.winemall.order.orders.core.actions.ActionRules;
+import com.winemall.order.orders.core.actions.OrderFacts;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.billing.DestinationChange;
 import com.winemall.order.orders.core.fulfilment.ClosedDays;
@@ -167,9 +169,30 @@ public final class OrderBatch {
     /// Publishes the events derived from the batch's net changes. Call it once, after the last
     /// rule.
     public void finish() {
+        changedWithdrawals().stream()
+                .map(it -> order(it.orderId()))
+                .distinct()
+                .forEach(it -> new OpenWithdrawals(it, this).countUnits());
         for (var order : changedOrders()) {
             new PaymentRequestRules(order, this).reviseIfChanged(requestsBefore.get(order.id()));
         }
+    }
+
+    public OrderFacts facts() {
+        return new BatchFacts(this);
+    }
+
+    ActionRules staffActions(Order order) {
+        return actions(order, true);
+    }
+
+    ActionRules customerActions(Order order) {
+        return actions(order, false);
+    }
+
+    /// Returns the preconditions that each rule checks before it takes an action.
+    ActionRules actions(Order order, boolean byStaff) {
+        return new ActionRules(order, facts(), byStaff);
     }
 
     public Optional<LockedOrder> find(OrderId id) {

@@ -2,6 +2,7 @@ package com.winemall.order.orders.core.rules;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.ProductId;
+import com.winemall.order.orders.core.actions.OrderAction;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.Order;
@@ -9,30 +10,27 @@ import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.pricing.LineItem;
 import java.util.List;
 
-/// Decides whether a whole order can be cancelled.
+/// Cancels a whole order.
 record OrderCancellationRules(Order order, OrderBatch batch) {
 
     /// Cancels an unshipped order. If the saga is still processing it, this requests the
     /// cancellation asynchronously. Idempotent.
     CancellationOutcome cancel(Order.Cancellation cancellation) {
-        if (order.needsStaffFor(cancellation)) {
-            return new CancellationOutcome.NotPossible(order, AdjustmentRules.PACKED);
+        var actions = batch.actions(order, cancellation.byStaff());
+        var refusal = actions.refusalOf(OrderAction.CANCEL);
+        if (refusal.isPresent()) {
+            return new CancellationOutcome.NotPossible(order, refusal.get().detail());
         }
-        if (new BoxRules(order, batch).prevents(cancellation)) {
-            return new CancellationOutcome.NotPossible(order, BoxRules.HAS_ADDED_ORDERS);
+        if (actions.isRedundant(OrderAction.CANCEL)) {
+            return new CancellationOutcome.AlreadyCancelled(order);
         }
-        if (order.status().isImmediatelyCancellable()) {
-            new ConsequenceRules(order, batch).end(cancellation);
-            return new CancellationOutcome.Done(order);
-        }
-        if (order.status().awaitsSagaOutcome() && order.progress().cancellation() == null) {
+        if (order.status().awaitsSagaOutcome()) {
             order.requestCancellation(cancellation, batch.resendAt());
             batch.publish(OrderEvents.cancelRequested(order, cancellation));
-            return new CancellationOutcome.Done(order);
+        } else {
+            new ConsequenceRules(order, batch).end(cancellation);
         }
-        return order.status().awaitsSagaOutcome() || order.status() == OrderStatus.CANCELLED
-                ? new CancellationOutcome.AlreadyCancelled(order)
-                : new CancellationOutcome.NotPossible(order, "The order is " + order.status());
+        return new CancellationOutcome.Done(order);
     }
 
     /// Removes wines that the merchant has cancelled, and cancels the order if nothing payable

@@ -3,6 +3,8 @@ package com.winemall.order.orders.core.rules;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
 import com.winemall.contracts.order.PaymentMethod;
+import com.winemall.order.orders.core.actions.ActionRules;
+import com.winemall.order.orders.core.actions.Obstacle;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.FulfilmentSettings;
 import com.winemall.order.orders.core.order.Order;
@@ -49,14 +51,12 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// Returns why an order cannot be paid now, or empty if it can.
     public static Optional<Rejection> rejection(
             Order order, FulfilmentSettings fulfilment, Instant now) {
-        if (order.status() != OrderStatus.NOTPAYED) {
+        var obstacle = ActionRules.paymentObstacle(order, now);
+        if (obstacle != null) {
             return Optional.of(
-                    order.status() == OrderStatus.TIMEOUT
+                    obstacle == Obstacle.PAYMENT_WINDOW_CLOSED
                             ? new Outcome.DeadlinePassed(order)
                             : new Outcome.NotPayable(order));
-        }
-        if (!now.isBefore(order.grace().payableUntil())) {
-            return Optional.of(new Outcome.DeadlinePassed(order));
         }
         return fulfilment.lacksAddress(order)
                 ? Optional.of(new Outcome.AddressMissing(order))

@@ -5,7 +5,8 @@ import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.PickupStoreRelocated;
 import com.winemall.contracts.order.OrderEvent.ReadinessUndone;
-import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.actions.Obstacle;
+import com.winemall.order.orders.core.actions.OrderAction;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.fulfilment.Pickup;
 import com.winemall.order.orders.core.fulfilment.StoreId;
@@ -25,15 +26,9 @@ public record PickupRules(Order order, OrderBatch batch) {
     /// @param at the store; if null, the store that the customer chose, or else the first store
     /// @param code the pick-up code, used unless the customer already has one
     public Outcome ready(@Nullable StoreId at, String code) {
-        if (!settings().canReachCustomerBy(order, Fulfilment.Type.PICKUP)) {
-            return new Outcome.NotForPickup(order);
-        }
-        if (order.status() != OrderStatus.PREPARING) {
-            return new Outcome.WrongStatus(order);
-        }
-        var rejection = holds().dispatchRejection();
-        if (rejection != null) {
-            return rejection;
+        var refusal = batch.staffActions(order).refusalOf(OrderAction.MAKE_READY);
+        if (refusal.isPresent()) {
+            return new Outcome.Refused(refusal.get());
         }
         var fulfilment = order.fulfilment();
         var store =
@@ -86,8 +81,9 @@ public record PickupRules(Order order, OrderBatch batch) {
 
     /// Undoes [#ready]. The order gets a new code and a new deadline when it is really ready.
     public Outcome undoReadiness() {
-        if (order.status() != OrderStatus.READY) {
-            return new Outcome.WrongStatus(order);
+        var refusal = batch.staffActions(order).refusalOf(OrderAction.UNDO_READINESS);
+        if (refusal.isPresent()) {
+            return new Outcome.Refused(refusal.get());
         }
         order.dispatch().undoReadiness();
         return done(
@@ -97,15 +93,21 @@ public record PickupRules(Order order, OrderBatch batch) {
     /// @param code null if the customer has only an identity document, which the order records
     /// @param staffId the ID of the staff member who checked the customer's identity document
     public Outcome collect(@Nullable String code, CustomerId staffId, String staffName) {
-        var pickup = order.dispatch().openPickup();
-        if (!order.status().isInShop() || pickup == null) {
-            return new Outcome.WrongStatus(order);
+        // A request that brings no money cannot collect an order that lacks some.
+        var actions = batch.staffActions(order);
+        if (!order.status().isPaid()) {
+            return new Outcome.Refused(
+                    actions.refusal(OrderAction.HAND_OVER, Obstacle.WRONG_STATUS));
         }
-        var rejection =
-                order.hold() == null ? checkAtPickup(code) : new Outcome.OnHold(order.hold());
+        if (order.hold() == FulfilmentHold.UNPAID && order.dispatch().openPickup() != null) {
+            return new Outcome.Refused(
+                    actions.refusal(OrderAction.HAND_OVER, FulfilmentHold.UNPAID));
+        }
+        var rejection = checkAtPickup(code);
         if (rejection != null) {
             return rejection;
         }
+        var pickup = Objects.requireNonNull(order.dispatch().openPickup());
         order.dispatch()
                 .collect(
                         pickup.collected(
@@ -117,23 +119,14 @@ public record PickupRules(Order order, OrderBatch batch) {
     /// Returns what prevents the hand-over apart from missing money, or null if nothing does. A
     /// wrong code is counted.
     @Nullable Outcome checkAtPickup(@Nullable String code) {
-        var pickup = order.dispatch().openPickup();
-        if (pickup == null || order.isOverdue(batch.now)) {
-            return new Outcome.WrongStatus(order);
-        }
-        var rejection =
-                order.hold() == FulfilmentHold.UNPAID
-                        ? holds().rejectionIgnoringHold()
-                        : holds().dispatchRejection();
-        if (rejection != null) {
-            return rejection;
-        }
-        if (order.holds().inDoubt()) {
-            return new Outcome.OnHold(FulfilmentHold.IN_DOUBT);
+        var refusal = batch.staffActions(order).refusalOf(OrderAction.HAND_OVER);
+        if (refusal.isPresent()) {
+            return new Outcome.Refused(refusal.get());
         }
         if (code == null) {
             return null;
         }
+        var pickup = Objects.requireNonNull(order.dispatch().openPickup());
         var pause = pickup.remainingLockout(batch.now);
         if (pause.isPositive()) {
             return new Outcome.TooManyWrongCodes(pause);
@@ -143,10 +136,6 @@ public record PickupRules(Order order, OrderBatch batch) {
             return new Outcome.WrongCode();
         }
         return null;
-    }
-
-    private HoldRules holds() {
-        return new HoldRules(order, batch);
     }
 
     private FulfilmentSettings settings() {

@@ -6,11 +6,11 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.OfflinePaymentRecorded;
 import com.winemall.contracts.pricing.PromoCode;
+import com.winemall.order.orders.core.actions.OrderAction;
 import com.winemall.order.orders.core.order.Checkout;
 import com.winemall.order.orders.core.order.OfflinePayment;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderOrigin;
-import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.order.Placement;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.rules.OfflinePaymentRules.NewEntry;
@@ -26,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record ReinstatementRules(Order order, OrderBatch batch) {
-
-    /// No transfer takes this long, and staff must not sell at the prices of any earlier time.
-    private static final Duration LATE_MAX = Duration.ofDays(30);
 
     /// Places the new order. Idempotent: a retry finds the same order, and a rejection changes
     /// nothing.
@@ -46,9 +43,9 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
         if (successorId != null) {
             return handleRetry(successorId, latePayment);
         }
-        var rejection = rejectionReason();
-        if (rejection != null) {
-            return new Outcome.NotPossible(order, rejection);
+        var refusal = batch.staffActions(order).refusalOf(OrderAction.REINSTATE);
+        if (refusal.isPresent()) {
+            return new Outcome.NotPossible(order, refusal.get().detail());
         }
         var ledger = Objects.requireNonNull(order.offlinePayment());
         if (latePayment != null && ledger.entry(latePayment.id()).isEmpty()) {
@@ -129,25 +126,6 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
                                 .isPresent()
                 ? new Outcome.Placed(successor)
                 : new Outcome.NotPossible(order, "The order was reinstated before");
-    }
-
-    /// Staff can try again with a new order that the saga has rejected.
-    private @Nullable String rejectionReason() {
-        if (order.offlinePayment() == null
-                || !(order.status() == OrderStatus.TIMEOUT || order.wasRejected())) {
-            return "Only an order that has lapsed while it waited for a transfer or a pick-up can be reinstated";
-        }
-        var endedAt =
-                Objects.requireNonNullElse(order.deadline().paymentDueAt(), order.placement().at());
-        if (batch.now.isAfter(endedAt.plus(LATE_MAX))) {
-            return "The order lapsed more than %d days ago".formatted(LATE_MAX.toDays());
-        }
-        if (order.progress().dueAt() != null) {
-            return "Its bottles and its coupon are not released yet. Try again in a moment";
-        }
-        return order.holds().inAnyStatus() != null || order.holds().inDoubt()
-                ? "The order is on hold for a review or a finding of the audit"
-                : null;
     }
 
     /// Returns null if the coupon gave no discount, or has just been rejected.

@@ -3,6 +3,7 @@ package com.winemall.order.orders.core.rules;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.order.orders.core.actions.OrderAction;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.pricing.LineItem;
@@ -25,18 +26,9 @@ public record ReplacementRules(Order order, OrderBatch batch) {
     /// @param unclaimed the units of each wine that no order, backorder or sale claims, as far as
     ///   they are known
     public Outcome place(List<OrderLine> lines, Order.Staff by, Map<ProductId, Integer> unclaimed) {
-        if (order.placement().replaces() != null) {
-            return new Outcome.NotPossible(
-                    order,
-                    "This order is a replacement. Replace the bottles of the first order again");
-        }
-        if (!order.status().isDispatched()) {
-            return new Outcome.NotPossible(
-                    order, "The order is " + order.status() + ", and has not left the shop");
-        }
-        if (order.hold() != null || order.isRefunded()) {
-            return new Outcome.NotPossible(
-                    order, "The shop does not have the money of this order, or may lose it");
+        var refusal = batch.staffActions(order).refusalOf(OrderAction.REPLACE);
+        if (refusal.isPresent()) {
+            return new Outcome.NotPossible(order, refusal.get().detail());
         }
         var claimed =
                 Stream.concat(unsent(), new OpenWithdrawals(order, batch).requestedUnits().stream())

@@ -1,9 +1,9 @@
 package com.winemall.order.orders.core.rules;
 
-import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.DeliveryUndone;
 import com.winemall.contracts.order.OrderEvent.OrderDelivered;
 import com.winemall.contracts.order.OrderEvent.ShipmentUndone;
+import com.winemall.order.orders.core.actions.OrderAction;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.PackingStep;
 import com.winemall.order.orders.core.fulfilment.Shipment;
@@ -23,44 +23,31 @@ public record ShippingRules(Order order, OrderBatch batch) {
     /// Records that the box matches the order, and makes the address final, so that its label can
     /// be printed. An order without an address can only be packed to confirm changed contents.
     public Outcome pack() {
-        if (order.status().isInShop()
-                && order.hold() == null
-                && order.handover().contentsChangedAt() != null) {
-            order.dispatch().markContentsChecked();
-            if (order.fulfilment() == null || !canBeSent()) {
-                return new Outcome.Done(order);
-            }
-        }
-        var rejection = packingRejection();
-        if (rejection != null) {
-            return rejection;
-        }
-        if (order.handover().packedAt() == null) {
-            order.dispatch().setPacked(true);
-            batch.packingSteps.put(order.id(), PackingStep.PACKED);
-        }
-        return new Outcome.Done(order);
-    }
-
-    private @Nullable Outcome packingRejection() {
-        if (!canBeSent()) {
-            return new Outcome.NotForDelivery(order);
-        }
-        if (order.status() != OrderStatus.PREPARING) {
-            return new Outcome.WrongStatus(order);
-        }
-        if (order.hold() != null) {
-            return new Outcome.OnHold(order.hold());
-        }
-        return order.fulfilment() == null ? new Outcome.NoAddress() : null;
+        return ifAllowed(
+                OrderAction.PACK,
+                () -> {
+                    if (order.dispatch().hasUncheckedContents()) {
+                        order.dispatch().markContentsChecked();
+                    }
+                    var destination = order.fulfilment();
+                    if (destination != null
+                            && destination.type() == Fulfilment.Type.DELIVERY
+                            && order.handover().packedAt() == null) {
+                        order.dispatch().setPacked(true);
+                        batch.packingSteps.put(order.id(), PackingStep.PACKED);
+                    }
+                });
     }
 
     Outcome sendToCellar() {
-        if (order.dispatch().awaitsCellar()) {
-            order.dispatch().setSentToCellar(true);
-            batch.packingSteps.put(order.id(), PackingStep.SENT_TO_CELLAR);
-        }
-        return Objects.requireNonNullElse(packingRejection(), new Outcome.Done(order));
+        return ifAllowed(
+                OrderAction.SEND_TO_CELLAR,
+                () -> {
+                    if (order.handover().sentToCellarAt() == null) {
+                        order.dispatch().setSentToCellar(true);
+                        batch.packingSteps.put(order.id(), PackingStep.SENT_TO_CELLAR);
+                    }
+                });
     }
 
     /// Unpacks the order, and gives its customer the say again.
@@ -83,60 +70,49 @@ public record ShippingRules(Order order, OrderBatch batch) {
     }
 
     public Outcome unpack() {
-        if (order.status() != OrderStatus.PREPARING) {
-            return new Outcome.WrongStatus(order);
-        }
-        if (order.handover().packedAt() != null) {
-            order.dispatch().setPacked(false);
-            batch.packingSteps.put(order.id(), PackingStep.UNPACKED);
-        }
-        return new Outcome.Done(order);
+        return ifAllowed(
+                OrderAction.UNPACK,
+                () -> {
+                    if (order.handover().packedAt() != null) {
+                        order.dispatch().setPacked(false);
+                        batch.packingSteps.put(order.id(), PackingStep.UNPACKED);
+                    }
+                });
     }
 
     /// Records the shipment. If the order is already shipped, this corrects the carrier and the
     /// tracking numbers, or adds parcels.
     public Outcome ship(Shipment shipment) {
-        if (!canBeSent()) {
-            return new Outcome.NotForDelivery(order);
-        }
-        boolean isInTransit = order.status() == OrderStatus.SHIPPING;
-        if (!isInTransit && order.status() != OrderStatus.PREPARING) {
-            return new Outcome.WrongStatus(order);
-        }
-        var rejection = isInTransit ? null : new HoldRules(order, batch).dispatchRejection();
-        if (rejection != null) {
-            return rejection;
-        }
-        // The label may have been printed before the address was changed.
-        if (!isInTransit
-                && order.handover().addressChangedAt() != null
-                && order.handover().packedAt() == null) {
-            return new Outcome.AddressNotChecked();
-        }
         var before = order.handover().shipment();
-        if (before != null && before.includes(shipment) && shipment.includes(before)) {
+        boolean isRetry =
+                order.status() == OrderStatus.SHIPPING
+                        && before != null
+                        && before.includes(shipment)
+                        && shipment.includes(before);
+        if (isRetry) {
             return new Outcome.Done(order);
         }
-        if (order.isRefunded()) {
-            return new Outcome.Refunded();
-        }
-        order.dispatch().ship(shipment);
-        return done(
-                OrderEvents.shipped(order, shipment, before != null && !shipment.includes(before)));
+        return ifAllowed(
+                OrderAction.SHIP,
+                () -> {
+                    order.dispatch().ship(shipment);
+                    batch.publish(
+                            OrderEvents.shipped(
+                                    order, shipment, before != null && !shipment.includes(before)));
+                });
     }
 
     /// Undoes a shipment that was recorded although the parcel did not leave the shop.
     public Outcome undoShipment() {
-        if (order.status() != OrderStatus.SHIPPING) {
-            return new Outcome.WrongStatus(order);
-        }
-        if (order.isRefunded()) {
-            return new Outcome.Refunded();
-        }
-
-        order.dispatch().undoShipment();
-        new OpenWithdrawals(order, batch).shipmentUndone();
-        return done(new ShipmentUndone(order.id(), order.version(), order.customerId(), batch.now));
+        return ifAllowed(
+                OrderAction.UNDO_SHIPMENT,
+                () -> {
+                    order.dispatch().undoShipment();
+                    new OpenWithdrawals(order, batch).shipmentUndone();
+                    batch.publish(
+                            new ShipmentUndone(
+                                    order.id(), order.version(), order.customerId(), batch.now));
+                });
     }
 
     public Outcome deliver() {
@@ -144,35 +120,42 @@ public record ShippingRules(Order order, OrderBatch batch) {
     }
 
     Outcome deliverAt(Instant receivedAt) {
-        if (order.status() != OrderStatus.SHIPPING) {
-            return new Outcome.WrongStatus(order);
-        }
-        order.dispatch().deliver(receivedAt);
-        return done(new OrderDelivered(order.id(), order.version(), order.customerId(), batch.now));
+        return ifAllowed(
+                OrderAction.DELIVER,
+                () -> {
+                    order.dispatch().deliver(receivedAt);
+                    batch.publish(
+                            new OrderDelivered(
+                                    order.id(), order.version(), order.customerId(), batch.now));
+                });
     }
 
     /// Undoes [#deliver]. The return window stays open until the actual delivery is recorded.
     Outcome undoDelivery() {
-        if (order.status() != OrderStatus.DELIVERED) {
-            return new Outcome.WrongStatus(order);
-        }
-        var receivedAt = Objects.requireNonNull(order.handover().receivedAt());
-        order.dispatch().undoDelivery();
-        // The parcel may still be in the shop, with units that were refunded since.
-        if (batch.adjustments.of(order).stream()
-                .anyMatch(
-                        it -> !it.removed().isEmpty() && !it.requestedAt().isBefore(receivedAt))) {
-            order.dispatch().markContentsChanged();
-        }
-        return done(new DeliveryUndone(order.id(), order.version(), order.customerId(), batch.now));
+        return ifAllowed(
+                OrderAction.UNDO_DELIVERY,
+                () -> {
+                    var receivedAt = Objects.requireNonNull(order.handover().receivedAt());
+                    order.dispatch().undoDelivery();
+                    // The parcel may still be in the shop, with units that were refunded since.
+                    if (batch.adjustments.of(order).stream()
+                            .anyMatch(it ->
+                                    !it.removed().isEmpty()
+                                            && !it.requestedAt().isBefore(receivedAt))) {
+                        order.dispatch().markContentsChanged();
+                    }
+                    batch.publish(
+                            new DeliveryUndone(
+                                    order.id(), order.version(), order.customerId(), batch.now));
+                });
     }
 
-    private boolean canBeSent() {
-        return batch.settings.fulfilment().canReachCustomerBy(order, Fulfilment.Type.DELIVERY);
-    }
-
-    private Outcome done(OrderEvent event) {
-        batch.publish(event);
+    private Outcome ifAllowed(OrderAction action, Runnable step) {
+        var refusal = batch.staffActions(order).refusalOf(action);
+        if (refusal.isPresent()) {
+            return new Outcome.Refused(refusal.get());
+        }
+        step.run();
         return new Outcome.Done(order);
     }
 }

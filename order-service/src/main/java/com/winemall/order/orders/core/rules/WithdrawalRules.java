@@ -6,6 +6,7 @@ import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.contracts.order.WithdrawalReason;
 import com.winemall.contracts.pricing.PricedLine;
+import com.winemall.order.orders.core.actions.OrderAction;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.billing.Quote;
@@ -14,7 +15,6 @@ import com.winemall.order.orders.core.pricing.LineSplit;
 import com.winemall.order.orders.core.refunds.Withdrawal;
 import com.winemall.order.orders.core.refunds.Withdrawal.Receipt;
 import com.winemall.order.orders.core.refunds.Withdrawal.Status;
-import com.winemall.order.orders.core.refunds.WithdrawalPeriod;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -63,19 +63,11 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
 
     /// @param units one line for each wine
     private Outcome request(List<OrderLine> units, WithdrawalReason stated, Instant at) {
-        if (order.placement().replaces() != null) {
-            return new Outcome.NotPossible(
-                    "This order is a replacement. Return the wine under the order that it replaces");
+        var refusal = batch.customerActions(order).refusalOf(OrderAction.WITHDRAW, at);
+        if (refusal.isPresent()) {
+            return new Outcome.NotPossible(refusal.get().detail());
         }
-        var period =
-                WithdrawalPeriod.of(
-                        order, batch.settings.law(), batch.closedDays(), batch.publicHolidays);
-        if (!period.accepts(at)) {
-            return new Outcome.NotPossible(
-                    period.end() == null
-                            ? "The order is " + order.status()
-                            : "Wine of this order could be returned until " + period.end());
-        }
+        var period = batch.facts().withdrawalPeriodOf(order);
         if (units.isEmpty()
                 || LineSplit.of(order.lines(), units)
                         .filter(it -> it.keeps(open().requestedUnits()))

@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core.billing;
 
+import static com.winemall.order.orders.core.Refusals.refusedFor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderId;
@@ -7,6 +8,7 @@ import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.pricing.DeliveryPrice;
 import com.winemall.order.orders.core.StoredOrder;
+import com.winemall.order.orders.core.actions.Obstacle;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.Checkout;
 import com.winemall.order.orders.core.order.FulfilmentSettings;
@@ -116,11 +118,11 @@ class DeliveryZonesTest {
                         Duration.ZERO,
                         List.of(),
                         Tariff.flat(3_000, null, List.of("JP")));
-        assertThat(add(second, first)).isEqualTo(new Outcome.CountryNotServed());
+        assertThat(add(second, first)).satisfies(refusedFor(Obstacle.COUNTRY_NOT_SERVED));
         second.fulfilment =
                 new FulfilmentSettings(
                         true, false, Duration.ZERO, List.of(), Tariff.flat(3_000, null, List.of()));
-        assertThat(add(second, first)).isEqualTo(new Outcome.DeliveryNotOffered());
+        assertThat(add(second, first)).satisfies(refusedFor(Obstacle.METHOD_NOT_OFFERED));
         second.assertUnchanged();
     }
 

@@ -1,5 +1,7 @@
 package com.winemall.order.orders.core.rules;
 
+import static com.winemall.order.orders.core.Refusals.heldFor;
+import static com.winemall.order.orders.core.Refusals.refusedFor;
 import static com.winemall.order.orders.core.StoredOrder.BY_CUSTOMER;
 import static com.winemall.order.orders.core.StoredOrder.PARCEL;
 import static com.winemall.order.orders.core.StoredOrder.TO_ADDRESS;
@@ -17,6 +19,8 @@ import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.contracts.pricing.DeliveryPrice;
 import com.winemall.contracts.pricing.DeliveryRate;
 import com.winemall.order.orders.core.StoredOrder;
+import com.winemall.order.orders.core.actions.ActionRules;
+import com.winemall.order.orders.core.actions.Obstacle;
 import com.winemall.order.orders.core.billing.AmountOwed;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
@@ -56,7 +60,8 @@ class BoxRulesTest {
         third.paid();
 
         assertThat(all()).map(it -> it.payment.amount()).containsExactly(83_000L, 80_000L, 80_000L);
-        assertThat(does(third, it -> it.ship(PARCEL))).isEqualTo(new Outcome.BoxNotPacked());
+        assertThat(does(third, it -> it.ship(PARCEL)))
+                .satisfies(refusedFor(Obstacle.BOX_NOT_PACKED));
 
         does(second, BoxRules::pack);
         does(third, it -> it.ship(PARCEL));
@@ -122,15 +127,15 @@ class BoxRulesTest {
         assertThat(first.order.handover().inCellarSince()).isNull();
         first.at(day.minusSeconds(1)).then(it -> it.holds().endPostponementIfDue());
         for (var member : List.of(first, second)) {
-            assertThat(does(member, BoxRules::pack))
-                    .isEqualTo(new Outcome.OnHold(FulfilmentHold.POSTPONED));
+            assertThat(does(member, BoxRules::pack)).satisfies(heldFor(FulfilmentHold.POSTPONED));
         }
 
         List.of(first, second)
                 .forEach(member -> member.at(day).then(it -> it.holds().endPostponementIfDue()));
         does(first, BoxRules::pack);
         assertThat(does(second, it -> it.ship(PARCEL))).isInstanceOf(Outcome.Done.class);
-        assertThat(does(first, it -> it.postpone(day))).isInstanceOf(Outcome.WrongStatus.class);
+        assertThat(does(first, it -> it.postpone(day)))
+                .satisfies(refusedFor(Obstacle.WRONG_STATUS));
     }
 
     @Test
@@ -157,7 +162,7 @@ class BoxRulesTest {
 
         assertThat(first.order.hold()).isNull();
         assertThat(does(first, it -> it.postpone(StoredOrder.day(10))))
-                .isInstanceOf(Outcome.NotForDelivery.class);
+                .satisfies(refusedFor(Obstacle.NOT_FOR_DELIVERY));
     }
 
     @Test
@@ -178,7 +183,7 @@ class BoxRulesTest {
 
         assertThat(added.order.handover().boxId()).isNull();
         assertThat(added.event(OrderEvent.PaymentRequestRevised.class).amount()).isEqualTo(83_000);
-        assertThat(does(first, BoxRules::expectAddition)).isEqualTo(new Outcome.BoxClosed());
+        assertThat(does(first, BoxRules::expectAddition)).satisfies(refusedFor(Obstacle.IN_CELLAR));
     }
 
     @Test
@@ -188,7 +193,7 @@ class BoxRulesTest {
 
         var outcome = does(first, it -> it.switchTo(pickup));
 
-        assertThat(outcome).isEqualTo(new Outcome.BoxIsShared());
+        assertThat(outcome).satisfies(refusedFor(Obstacle.BOX_SHARED));
     }
 
     @Test
@@ -198,7 +203,8 @@ class BoxRulesTest {
         first.isShippingStopped = true;
 
         assertThat(does(first, BoxRules::pack)).isInstanceOf(Outcome.Done.class);
-        assertThat(does(first, it -> it.ship(PARCEL))).isEqualTo(new Outcome.ShippingStopped());
+        assertThat(does(first, it -> it.ship(PARCEL)))
+                .satisfies(refusedFor(Obstacle.SHIPPING_STOPPED));
         assertThat(second.order.status()).isEqualTo(OrderStatus.PREPARING);
     }
 
@@ -210,7 +216,8 @@ class BoxRulesTest {
 
         second.refund(StoredOrder.BAROLO, 1, true);
 
-        assertThat(does(first, it -> it.ship(PARCEL))).isEqualTo(new Outcome.BoxNotPacked());
+        assertThat(does(first, it -> it.ship(PARCEL)))
+                .satisfies(refusedFor(Obstacle.BOX_NOT_PACKED));
         does(first, BoxRules::pack);
         assertThat(does(first, it -> it.ship(PARCEL))).isInstanceOf(Outcome.Done.class);
     }
@@ -259,14 +266,14 @@ class BoxRulesTest {
 
     @Test
     void only_an_own_paid_order_that_is_not_packed_and_not_itself_added_takes_another() {
-        assertThat(add(second, third)).isEqualTo(new Outcome.BoxClosed());
-        assertThat(add(second, second)).isEqualTo(new Outcome.BoxClosed());
+        assertThat(add(second, third)).satisfies(refusedFor(Obstacle.WRONG_STATUS));
+        assertThat(add(second, second)).satisfies(refusedFor(Obstacle.WRONG_STATUS));
         assertThat(add(another(13, new CustomerId(new UUID(9, 9))), first))
-                .isEqualTo(new Outcome.BoxClosed());
+                .isEqualTo(new Outcome.UnknownBox());
         add(second, first);
-        assertThat(add(third, second.paid())).isEqualTo(new Outcome.BoxClosed());
+        assertThat(add(third, second.paid())).satisfies(refusedFor(Obstacle.ADDED_TO_BOX));
         does(first, BoxRules::pack);
-        assertThat(add(third, first)).isEqualTo(new Outcome.BoxClosed());
+        assertThat(add(third, first)).satisfies(refusedFor(Obstacle.IN_CELLAR));
         third.assertUnchanged();
     }
 
@@ -276,7 +283,8 @@ class BoxRulesTest {
         does(first, BoxRules::pack);
         second.paid();
 
-        assertThat(does(first, it -> it.ship(PARCEL))).isEqualTo(new Outcome.BoxNotPacked());
+        assertThat(does(first, it -> it.ship(PARCEL)))
+                .satisfies(refusedFor(Obstacle.BOX_NOT_PACKED));
         does(first, BoxRules::pack);
         does(first, it -> it.ship(PARCEL));
 
@@ -301,7 +309,8 @@ class BoxRulesTest {
 
         second.then(it -> it.cancel(BY_STAFF));
 
-        assertThat(does(first, it -> it.ship(PARCEL))).isEqualTo(new Outcome.BoxNotPacked());
+        assertThat(does(first, it -> it.ship(PARCEL)))
+                .satisfies(refusedFor(Obstacle.BOX_NOT_PACKED));
     }
 
     @Test
@@ -310,8 +319,7 @@ class BoxRulesTest {
         does(second.paid(), BoxRules::pack);
         second.then(it -> it.holds().holdForReview());
 
-        assertThat(does(first, it -> it.ship(PARCEL)))
-                .isEqualTo(new Outcome.OnHold(FulfilmentHold.REVIEW));
+        assertThat(does(first, it -> it.ship(PARCEL))).satisfies(heldFor(FulfilmentHold.REVIEW));
         does(first, BoxRules::unpack);
         does(first, BoxRules::pack);
         does(first, it -> it.ship(PARCEL));
@@ -328,8 +336,7 @@ class BoxRulesTest {
         second.paid();
 
         assertThat(second.order.handover().boxId()).isEqualTo(first.order.id());
-        assertThat(does(first, BoxRules::pack))
-                .isEqualTo(new Outcome.OnHold(FulfilmentHold.BLOCKED_MAILBOX));
+        assertThat(does(first, BoxRules::pack)).satisfies(heldFor(FulfilmentHold.BLOCKED_MAILBOX));
     }
 
     @Test
@@ -392,7 +399,7 @@ class BoxRulesTest {
         assertThat(add(second.paid(), first)).isInstanceOf(Outcome.Done.class);
 
         second.assertUnchanged();
-        assertThat(add(second, third)).isInstanceOf(Outcome.WrongStatus.class);
+        assertThat(add(second, third)).satisfies(refusedFor(Obstacle.WRONG_STATUS));
     }
 
     @Test
@@ -400,7 +407,7 @@ class BoxRulesTest {
         var tooCheap = another(13, StoredOrder.CUSTOMER, 79_901);
         var justEnough = another(14, StoredOrder.CUSTOMER, 79_900);
 
-        assertThat(add(tooCheap, first)).isEqualTo(new Outcome.BelowMinimumCharge());
+        assertThat(add(tooCheap, first)).satisfies(refusedFor(Obstacle.BELOW_MINIMUM_CHARGE));
         assertThat(add(justEnough, first)).isInstanceOf(Outcome.Done.class);
     }
 
@@ -424,13 +431,13 @@ class BoxRulesTest {
 
     @Test
     void a_full_box_takes_no_further_order_even_if_its_orders_were_cancelled() {
-        for (int count = 1; count < BoxRules.ORDERS_MAX; count++) {
+        for (int count = 1; count < ActionRules.ORDERS_IN_BOX_MAX; count++) {
             var added = another(20 + count, StoredOrder.CUSTOMER);
             assertThat(add(added, first)).isInstanceOf(Outcome.Done.class);
             added.cancelled();
         }
 
-        assertThat(add(second, first)).isEqualTo(new Outcome.BoxClosed());
+        assertThat(add(second, first)).satisfies(refusedFor(Obstacle.BOX_FULL));
     }
 
     @ParameterizedTest
@@ -479,7 +486,8 @@ class BoxRulesTest {
         does(first, BoxRules::pack);
         second.paying();
 
-        assertThat(does(first, it -> it.ship(PARCEL))).isEqualTo(new Outcome.BoxNotPacked());
+        assertThat(does(first, it -> it.ship(PARCEL)))
+                .satisfies(refusedFor(Obstacle.BOX_NOT_PACKED));
     }
 
     @Test
@@ -487,7 +495,7 @@ class BoxRulesTest {
         var rate = new DeliveryRate("Jeju", List.of(new DeliveryPrice(null, 3_000)), null);
         first.then(it -> it.order().setDeliveryRate(rate));
 
-        assertThat(add(second, first)).isEqualTo(new Outcome.BoxClosed());
+        assertThat(add(second, first)).satisfies(refusedFor(Obstacle.DELIVERY_NOT_PRICED));
     }
 
     @Test
@@ -495,7 +503,7 @@ class BoxRulesTest {
         var unpriced = anOrder().paid().then(it -> it.box().changeAddress(TO_ADDRESS, true));
         assertThat(unpriced.order.fulfilment()).isEqualTo(TO_ADDRESS);
 
-        assertThat(add(second, unpriced)).isEqualTo(new Outcome.BoxClosed());
+        assertThat(add(second, unpriced)).satisfies(refusedFor(Obstacle.DELIVERY_NOT_PRICED));
     }
 
     private static PaymentProvider.Intent taken(long amount, long refunded) {

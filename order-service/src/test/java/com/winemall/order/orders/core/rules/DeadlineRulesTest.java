@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core.rules;
 
+import static com.winemall.order.orders.core.Refusals.refusedFor;
 import static com.winemall.order.orders.core.StoredOrder.DUE;
 import static com.winemall.order.orders.core.StoredOrder.NOON;
 import static com.winemall.order.orders.core.StoredOrder.anOrder;
@@ -11,6 +12,7 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.PaymentMethod;
 import com.winemall.order.orders.core.StoredOrder;
+import com.winemall.order.orders.core.actions.Obstacle;
 import com.winemall.order.orders.core.fulfilment.ClosedDays;
 import com.winemall.order.orders.core.fulfilment.ClosedDays.Period;
 import com.winemall.order.orders.core.order.Order;
@@ -192,7 +194,7 @@ class DeadlineRulesTest {
         it.assertUnchanged();
         assertThat(List.of(extend(it, day(29)), extend(it, day(91))))
                 .hasOnlyElementsOfType(Outcome.OutOfRange.class);
-        assertThat(extend(anOrder().paid(), day(30))).isInstanceOf(Outcome.WrongStatus.class);
+        assertThat(extend(anOrder().paid(), day(30))).satisfies(refusedFor(Obstacle.WRONG_STATUS));
     }
 
     private static StoredOrder ready(StoredOrder paid) {

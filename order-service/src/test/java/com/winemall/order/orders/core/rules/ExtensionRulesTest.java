@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core.rules;
 
+import static com.winemall.order.orders.core.Refusals.refusedFor;
 import static com.winemall.order.orders.core.StoredOrder.DUE;
 import static com.winemall.order.orders.core.StoredOrder.ID;
 import static com.winemall.order.orders.core.StoredOrder.TIMES_TO_PAY;
@@ -10,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.order.orders.core.StoredOrder;
+import com.winemall.order.orders.core.actions.Obstacle;
 import com.winemall.order.orders.core.rules.ExtensionRules.Outcome;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -34,7 +36,7 @@ class ExtensionRulesTest {
     void backorders_leave_the_deadline_as_it_is() {
         Outcome outcome = it.change(locked -> locked.extension().request(true));
 
-        assertThat(outcome).isInstanceOf(Outcome.OthersWaiting.class);
+        assertThat(outcome).satisfies(refusedFor(Obstacle.OTHERS_WAITING));
         it.assertUnchanged();
     }
 
@@ -44,15 +46,15 @@ class ExtensionRulesTest {
             assertThat(request(it)).isInstanceOf(Outcome.Extended.class);
         }
 
-        assertThat(request(it)).isInstanceOf(Outcome.LimitReached.class);
+        assertThat(request(it)).satisfies(refusedFor(Obstacle.EXTENSION_LIMIT_REACHED));
     }
 
     @Test
     void orders_of_sales_and_those_that_cannot_be_paid_get_no_more_time() {
         assertThat(request(anOrderOfASale(WhenOutOfStock.CANCEL).paymentRequested()))
-                .isInstanceOf(Outcome.OthersWaiting.class);
-        assertThat(request(anOrder())).isInstanceOf(Outcome.WrongStatus.class);
-        assertThat(request(it.at(DUE))).isInstanceOf(Outcome.WrongStatus.class);
+                .satisfies(refusedFor(Obstacle.OTHERS_WAITING));
+        assertThat(request(anOrder())).satisfies(refusedFor(Obstacle.WRONG_STATUS));
+        assertThat(request(it.at(DUE))).satisfies(refusedFor(Obstacle.DEADLINE_FIXED));
     }
 
     private static Outcome request(StoredOrder order) {

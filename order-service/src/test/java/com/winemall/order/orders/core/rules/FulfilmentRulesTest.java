@@ -1,5 +1,7 @@
 package com.winemall.order.orders.core.rules;
 
+import static com.winemall.order.orders.core.Refusals.heldFor;
+import static com.winemall.order.orders.core.Refusals.refusedFor;
 import static com.winemall.order.orders.core.StoredOrder.ALMAVIVA;
 import static com.winemall.order.orders.core.StoredOrder.BAROLO;
 import static com.winemall.order.orders.core.StoredOrder.BY_CUSTOMER;
@@ -25,6 +27,7 @@ import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.pricing.DeliveryRate;
 import com.winemall.order.orders.core.StoredOrder;
+import com.winemall.order.orders.core.actions.Obstacle;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.billing.DepartedUnits;
 import com.winemall.order.orders.core.fulfilment.ClosedDays;
@@ -68,11 +71,11 @@ class FulfilmentRulesTest {
         var it = anOrder(IN_STORE).paid();
         assertThat(does(it, locked -> locked.pickup().ready(new StoreId(ID.value()), CODE)))
                 .isInstanceOf(Outcome.UnknownStore.class);
-        assertThat(collect(it, CODE)).isInstanceOf(Outcome.WrongStatus.class);
+        assertThat(collect(it, CODE)).satisfies(refusedFor(Obstacle.WRONG_STATUS));
 
         assertThat(ready(it)).isInstanceOf(Outcome.Done.class);
         assertThat(it.event(OrderReady.class).code()).isEqualTo(CODE);
-        assertThat(ready(it)).isInstanceOf(Outcome.WrongStatus.class);
+        assertThat(ready(it)).satisfies(refusedFor(Obstacle.WRONG_STATUS));
         assertThat(collect(it, CODE)).isInstanceOf(Outcome.Done.class);
 
         assertThat(it.batch.events()).containsExactly(new OrderCollected(ID, 7, CUSTOMER, NOON));
@@ -101,16 +104,17 @@ class FulfilmentRulesTest {
 
     @Test
     void an_order_takes_only_the_method_that_its_customer_has_chosen() {
-        assertThat(ready(anOrder(TO_ADDRESS).paid())).isInstanceOf(Outcome.NotForPickup.class);
+        assertThat(ready(anOrder(TO_ADDRESS).paid()))
+                .satisfies(refusedFor(Obstacle.NOT_FOR_PICKUP));
         assertThat(ship(anOrder(IN_STORE).paid(), PARCEL))
-                .isInstanceOf(Outcome.NotForDelivery.class);
+                .satisfies(refusedFor(Obstacle.NOT_FOR_DELIVERY));
     }
 
     @Test
     void a_shipment_is_corrected_and_withdrawn_until_it_is_delivered() {
         var it = anOrder().paid();
         assertThat(does(it, locked -> locked.shipping().deliver()))
-                .isInstanceOf(Outcome.WrongStatus.class);
+                .satisfies(refusedFor(Obstacle.WRONG_STATUS));
         assertThat(ship(it, PARCEL)).isInstanceOf(Outcome.Done.class);
         assertThat(it.event(OrderShipped.class).corrected()).isFalse();
         assertThat(ship(it, PARCEL)).isInstanceOf(Outcome.Done.class);
@@ -131,7 +135,7 @@ class FulfilmentRulesTest {
                 .extracting(Order::status, each -> each.handover().receivedAt())
                 .containsExactly(OrderStatus.DELIVERED, NOON);
         assertThat(List.of(ship(it, PARCEL), does(it, locked -> locked.shipping().undoShipment())))
-                .hasOnlyElementsOfType(Outcome.WrongStatus.class);
+                .allSatisfy(refusedFor(Obstacle.WRONG_STATUS));
     }
 
     @Test
@@ -142,7 +146,7 @@ class FulfilmentRulesTest {
         waiting.disputed(dispute(DisputeStatus.OPEN));
 
         assertThat(List.of(ship(preparing, PARCEL), ready(preparing), collect(waiting, CODE)))
-                .containsOnly(new Outcome.OnHold(FulfilmentHold.DISPUTE));
+                .allSatisfy(heldFor(FulfilmentHold.DISPUTE));
     }
 
     @Test
@@ -152,7 +156,7 @@ class FulfilmentRulesTest {
         it.paid();
 
         assertThat(List.of(ship(it, PARCEL), ready(it)))
-                .containsOnly(new Outcome.OnHold(FulfilmentHold.TEST_PAYMENT));
+                .allSatisfy(heldFor(FulfilmentHold.TEST_PAYMENT));
     }
 
     @Test
@@ -163,7 +167,7 @@ class FulfilmentRulesTest {
         assertThat(it.order.total()).isEqualTo(TOTAL + 3_000);
         choose(it, IN_STORE);
         assertThat(it.order.total()).isEqualTo(TOTAL);
-        assertThat(choose(it.paying(), TO_ADDRESS)).isInstanceOf(Outcome.WrongStatus.class);
+        assertThat(choose(it.paying(), TO_ADDRESS)).satisfies(refusedFor(Obstacle.WRONG_STATUS));
     }
 
     @Test
@@ -193,7 +197,7 @@ class FulfilmentRulesTest {
         assertThat(it.order)
                 .extracting(Order::fulfilment, Order::total)
                 .containsExactly(TO_ADDRESS, 0L);
-        assertThat(choose(it, TO_ADDRESS)).isInstanceOf(Outcome.WrongStatus.class);
+        assertThat(choose(it, TO_ADDRESS)).satisfies(refusedFor(Obstacle.WRONG_STATUS));
     }
 
     @Test
@@ -226,7 +230,7 @@ class FulfilmentRulesTest {
                         Order::total,
                         each -> each.progress().dueAt())
                 .containsExactly(OrderStatus.PREPARING, TO_ADDRESS, TOTAL, null);
-        assertThat(collect(it, CODE)).isInstanceOf(Outcome.WrongStatus.class);
+        assertThat(collect(it, CODE)).satisfies(refusedFor(Obstacle.WRONG_STATUS));
     }
 
     @Test
@@ -242,11 +246,11 @@ class FulfilmentRulesTest {
 
         assertThat(orders)
                 .map(it -> switchTo(it, IN_STORE))
-                .hasExactlyElementsOfTypes(
-                        Outcome.WrongStatus.class,
-                        Outcome.OnHold.class,
-                        Outcome.Packed.class,
-                        Outcome.WrongStatus.class);
+                .satisfiesExactly(
+                        refusedFor(Obstacle.WRONG_STATUS),
+                        refusedFor(Obstacle.ORDER_ON_HOLD),
+                        refusedFor(Obstacle.ORDER_PACKED),
+                        refusedFor(Obstacle.WRONG_STATUS));
         orders.forEach(StoredOrder::assertUnchanged);
     }
 
@@ -268,7 +272,8 @@ class FulfilmentRulesTest {
         does(it, locked -> locked.shipping().pack());
         assertThat(changeAddress(it, TO_OFFICE, false)).isInstanceOf(Outcome.Done.class);
         it.assertUnchanged();
-        assertThat(changeAddress(it, TO_ADDRESS, true)).isEqualTo(new Outcome.Packed());
+        assertThat(changeAddress(it, TO_ADDRESS, true))
+                .satisfies(refusedFor(Obstacle.ORDER_PACKED));
         it.assertUnchanged();
 
         does(it, locked -> locked.shipping().unpack());
@@ -282,7 +287,7 @@ class FulfilmentRulesTest {
                                 changeAddress(it, TO_OFFICE, true),
                                 does(it, locked -> locked.shipping().pack()),
                                 does(it, locked -> locked.shipping().unpack())))
-                .hasOnlyElementsOfType(Outcome.WrongStatus.class);
+                .allSatisfy(refusedFor(Obstacle.WRONG_STATUS));
     }
 
     @Test
@@ -299,22 +304,22 @@ class FulfilmentRulesTest {
                         each -> each.progress().dueAt())
                 .containsExactly(TO_OFFICE, null, StoredOrder.DUE);
         assertThat(changeAddress(it.paying(), TO_ADDRESS, false))
-                .isInstanceOf(Outcome.WrongStatus.class);
+                .satisfies(refusedFor(Obstacle.WRONG_STATUS));
     }
 
     @Test
     void an_address_does_not_get_a_customer_a_delivery_that_was_not_paid_for() {
         assertThat(changeAddress(anOrder(IN_STORE).paid(), TO_ADDRESS, true))
-                .isInstanceOf(Outcome.NotForDelivery.class);
+                .satisfies(refusedFor(Obstacle.NOT_FOR_DELIVERY));
         assertThat(changeAddress(anOrder().paymentRequested(), TO_ADDRESS, true))
-                .isEqualTo(new Outcome.NoAddress());
+                .satisfies(refusedFor(Obstacle.FULFILMENT_MISSING));
         var undecided = anOrder().paid();
 
         assertThat(
                         List.of(
                                 changeAddress(undecided, TO_ADDRESS, false),
                                 does(undecided, locked -> locked.shipping().pack())))
-                .containsOnly(new Outcome.NoAddress());
+                .allSatisfy(refusedFor(Obstacle.FULFILMENT_MISSING));
         assertThat(changeAddress(undecided, TO_ADDRESS, true)).isInstanceOf(Outcome.Done.class);
     }
 
@@ -382,7 +387,7 @@ class FulfilmentRulesTest {
                         List.of(
                                 ship(byLines, new Shipment("Vine Post", "2")),
                                 does(byLines, locked -> locked.shipping().undoShipment())))
-                .containsOnly(new Outcome.Refunded());
+                .allSatisfy(refusedFor(Obstacle.REFUNDED));
     }
 
     @Test
@@ -478,7 +483,7 @@ class FulfilmentRulesTest {
 
         assertThat(it.order.handover().packedAt()).isNull();
         assertThat(it.<Outcome>change(locked -> locked.shipping().ship(PARCEL)))
-                .isInstanceOf(Outcome.ContentsNotChecked.class);
+                .satisfies(refusedFor(Obstacle.CONTENTS_CHANGED));
         it.then(locked -> locked.shipping().pack());
         assertThat(it.<Outcome>change(locked -> locked.shipping().ship(PARCEL)))
                 .isInstanceOf(Outcome.Done.class);
@@ -491,13 +496,13 @@ class FulfilmentRulesTest {
 
         it.cancel(BY_CUSTOMER, ALMAVIVA, 1);
         assertThat(it.<Outcome>change(locked -> locked.pickup().ready(null, "1")))
-                .isInstanceOf(Outcome.ContentsNotChecked.class);
+                .satisfies(refusedFor(Obstacle.CONTENTS_CHANGED));
         it.then(locked -> locked.shipping().pack())
                 .then(locked -> locked.pickup().ready(null, "1"));
 
         it.cancel(BY_CUSTOMER, BAROLO, 1);
         assertThat(it.<Outcome>change(locked -> locked.pickup().collect("1", CUSTOMER, "Lee")))
-                .isInstanceOf(Outcome.ContentsNotChecked.class);
+                .satisfies(refusedFor(Obstacle.CONTENTS_CHANGED));
         it.then(locked -> locked.shipping().pack())
                 .then(locked -> locked.pickup().collect("1", CUSTOMER, "Lee"));
         assertThat(it.order.status()).isEqualTo(OrderStatus.COLLECTED);
@@ -516,7 +521,7 @@ class FulfilmentRulesTest {
 
         assertThat(it.order.handover().packedAt()).isNull();
         assertThat(it.<Outcome>change(locked -> locked.shipping().ship(PARCEL)))
-                .isInstanceOf(Outcome.ContentsNotChecked.class);
+                .satisfies(refusedFor(Obstacle.CONTENTS_CHANGED));
     }
 
     @Test
@@ -527,7 +532,7 @@ class FulfilmentRulesTest {
         var unchecked = stored.change(it -> it.shipping().ship(StoredOrder.PARCEL));
         stored.then(it -> it.shipping().pack()).then(it -> it.shipping().ship(StoredOrder.PARCEL));
 
-        assertThat(unchecked).isEqualTo(new Outcome.AddressNotChecked());
+        assertThat(unchecked).satisfies(refusedFor(Obstacle.ADDRESS_CHANGED));
         assertThat(stored.order.status()).isEqualTo(OrderStatus.SHIPPING);
     }
 
@@ -542,7 +547,7 @@ class FulfilmentRulesTest {
         assertThat(it.order.status()).isEqualTo(OrderStatus.SHIPPING);
         assertThat(it.order.handover().receivedAt()).isNull();
         assertThat(does(it, locked -> locked.shipping().undoDelivery()))
-                .isInstanceOf(Outcome.WrongStatus.class);
+                .satisfies(refusedFor(Obstacle.WRONG_STATUS));
     }
 
     @Test

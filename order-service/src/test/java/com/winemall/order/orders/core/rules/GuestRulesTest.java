@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core.rules;
 
+import static com.winemall.order.orders.core.Refusals.heldFor;
 import static com.winemall.order.orders.core.StoredOrder.TO_ADDRESS;
 import static com.winemall.order.orders.core.StoredOrder.anOrder;
 import static com.winemall.order.orders.core.StoredOrder.day;
@@ -31,7 +32,7 @@ class GuestRulesTest {
 
         redirect(ELSEWHERE, null);
 
-        assertThat(pack()).isEqualTo(new Outcome.OnHold(FulfilmentHold.REDIRECTED));
+        assertThat(pack()).satisfies(heldFor(FulfilmentHold.REDIRECTED));
         it.then(locked -> locked.holds().endReview());
         assertThat(pack()).isInstanceOf(Outcome.Done.class);
     }

@@ -2,6 +2,10 @@ package com.winemall.order.orders.core.rules;
 
 import static com.winemall.contracts.order.PaymentMethod.AT_PICKUP;
 import static com.winemall.contracts.order.PaymentMethod.TRANSFER;
+import static com.winemall.order.orders.core.Refusals.heldFor;
+import static com.winemall.order.orders.core.Refusals.refusedFor;
+import static com.winemall.order.orders.core.StoredOrder.BAROLO;
+import static com.winemall.order.orders.core.StoredOrder.BY_STAFF;
 import static com.winemall.order.orders.core.StoredOrder.CUSTOMER;
 import static com.winemall.order.orders.core.StoredOrder.ID;
 import static com.winemall.order.orders.core.StoredOrder.TOTAL;
@@ -30,6 +34,7 @@ import com.winemall.contracts.order.TransferAccount;
 import com.winemall.contracts.pricing.DeliveryPrice;
 import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.order.orders.core.StoredOrder;
+import com.winemall.order.orders.core.actions.Obstacle;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
@@ -59,14 +64,13 @@ import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.rules.OfflinePaymentRules.NewEntry;
 import com.winemall.order.orders.core.rules.ReinstatementRules.Outcome.NotPossible;
 import com.winemall.order.orders.core.rules.ReinstatementRules.Outcome.Placed;
+import com.winemall.order.orders.web.DisplayStatus;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.order.providers.InMemoryPaymentProvider;
 import com.winemall.settings.delivery.DeliveryZone;
 import com.winemall.settings.delivery.Tariff;
 import com.winemall.settings.delivery.VatRateChange;
 import com.winemall.settings.sections.Vat;
-import com.winemall.starter.web.Caller;
-import com.winemall.tokens.Role;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -74,7 +78,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -99,7 +102,8 @@ class OfflinePaymentRulesTest {
         withdraw(paidAndRefundedInPart());
         stored.isShippingStopped = true;
 
-        assertThat(payAtPickup(CODE, REMAINING_TOTAL)).isEqualTo(new Outcome.ShippingStopped());
+        assertThat(payAtPickup(CODE, REMAINING_TOTAL))
+                .satisfies(refusedFor(Obstacle.SHIPPING_STOPPED));
 
         assertMoney(OrderStatus.PREPARING, REMAINING_TOTAL, 0);
     }
@@ -196,7 +200,7 @@ class OfflinePaymentRulesTest {
     @Test
     void the_bottles_leave_only_with_the_money_and_the_committed_stock() {
         chosen(AT_PICKUP);
-        assertThat(collect()).isInstanceOf(Outcome.WrongStatus.class);
+        assertThat(collect()).satisfies(refusedFor(Obstacle.WRONG_STATUS));
         assertThat(payAtPickup("000000", TOTAL)).isEqualTo(new Outcome.WrongCode());
         assertThat(payAtPickup(CODE, TOTAL - 1)).isInstanceOf(Outcome.AmountDiffers.class);
         assertMoney(NOTPAYED, TOTAL, 0);
@@ -204,7 +208,7 @@ class OfflinePaymentRulesTest {
         payAtPickup(CODE, TOTAL);
         assertThat(stored.batch.events().getLast()).isInstanceOf(PaymentAuthorized.class);
         assertThat(stored.batch.events()).map(it -> it.version()).doesNotHaveDuplicates();
-        assertThat(collect()).isInstanceOf(Outcome.WrongStatus.class);
+        assertThat(collect()).satisfies(refusedFor(Obstacle.WRONG_STATUS));
         assertThat(stored.committed().event(OrderPaid.class).total()).isEqualTo(TOTAL);
         assertThat(stored.batch.requestedPaymentSteps()).isEmpty();
         collect();
@@ -215,7 +219,7 @@ class OfflinePaymentRulesTest {
     @Test
     void no_money_is_taken_for_bottles_that_cannot_be_handed_over() {
         chosen(AT_PICKUP).then(each -> each.holds().holdForReview());
-        assertThat(payAtPickup(CODE, TOTAL)).isEqualTo(new Outcome.OnHold(FulfilmentHold.REVIEW));
+        assertThat(payAtPickup(CODE, TOTAL)).satisfies(heldFor(FulfilmentHold.REVIEW));
 
         stored.then(each -> each.holds().endReview());
         for (int i = 0; i < Pickup.WRONG_CODES_MAX; i++) {
@@ -224,7 +228,7 @@ class OfflinePaymentRulesTest {
         assertThat(payAtPickup(CODE, TOTAL)).isInstanceOf(Outcome.TooManyWrongCodes.class);
 
         stored.at(day(3));
-        assertThat(payAtPickup(CODE, TOTAL)).isInstanceOf(Outcome.WrongStatus.class);
+        assertThat(payAtPickup(CODE, TOTAL)).satisfies(refusedFor(Obstacle.WRONG_STATUS));
         assertMoney(NOTPAYED, TOTAL, 0);
     }
 
@@ -414,7 +418,7 @@ class OfflinePaymentRulesTest {
                         PaymentMethodChosen::paymentDueAt,
                         PaymentMethodChosen::code)
                 .containsExactly(TOTAL, day(5), CODE);
-        assertThat(collect()).isInstanceOf(Outcome.WrongStatus.class);
+        assertThat(collect()).satisfies(refusedFor(Obstacle.WRONG_STATUS));
     }
 
     @Test
@@ -603,7 +607,7 @@ class OfflinePaymentRulesTest {
     void an_order_is_not_reinstated_without_its_money_or_its_bottles_or_before_it_has_lapsed() {
         chosen(TRANSFER);
         var latePayment = entry(Kind.RECEIVED, TOTAL);
-        assertThat(reinstatementRejection(latePayment)).startsWith("Only an order that has lapsed");
+        assertThat(reinstatementRejection(latePayment)).startsWith("The order is NOTPAYED");
         stored.due();
         assertThat(reinstatementRejection(latePayment)).contains("not released yet");
         stored.after(StoredOrder.canceled(5, CancelReason.PAYMENT_TIMEOUT));
@@ -688,7 +692,7 @@ class OfflinePaymentRulesTest {
 
         stored.then(it -> it.offlinePayment().holdForReversal(entry.id(), LocalDate.EPOCH));
 
-        assertThat(collect()).isEqualTo(new Outcome.OnHold(FulfilmentHold.DISPUTE));
+        assertThat(collect()).satisfies(heldFor(FulfilmentHold.DISPUTE));
         stored.then(it -> it.adjustments().refund(refund)).assertUnchanged();
         stored.then(it -> it.offlinePayment().releaseReversalHold());
         collect();
@@ -703,7 +707,7 @@ class OfflinePaymentRulesTest {
 
         stored.then(it -> it.offlinePayment().releaseReversalHold());
 
-        assertThat(collect()).isEqualTo(new Outcome.OnHold(FulfilmentHold.REVIEW));
+        assertThat(collect()).satisfies(heldFor(FulfilmentHold.REVIEW));
     }
 
     @Test
@@ -715,7 +719,7 @@ class OfflinePaymentRulesTest {
 
         Outcome rejected = stored.change(it -> it.offlinePayment().record(repayment, true));
 
-        assertThat(rejected).isEqualTo(new Outcome.OnHold(FulfilmentHold.DISPUTE));
+        assertThat(rejected).satisfies(heldFor(FulfilmentHold.DISPUTE));
         assertMoney(PREPARING, 0, 1_000);
         stored.then(it -> it.offlinePayment().releaseReversalHold());
         record(repayment, false);
@@ -740,7 +744,7 @@ class OfflinePaymentRulesTest {
 
         assertBooked(ReturnedMoney.Kind.CORRECTION, TOTAL);
         assertMoney(PREPARING, REMAINING_TOTAL, 0);
-        assertThat(collect()).isEqualTo(new Outcome.OnHold(FulfilmentHold.UNPAID));
+        assertThat(collect()).satisfies(heldFor(FulfilmentHold.UNPAID));
         stored.then(it -> it.pickup().ready(null, "1")).assertUnchanged();
 
         payAtPickup(CODE, REMAINING_TOTAL);
@@ -787,15 +791,6 @@ class OfflinePaymentRulesTest {
 
         assertThat(stored.refunds.values()).map(Refund::state).containsExactly(RefundState.SETTLED);
         assertMoney(CANCELLED, 0, 0);
-    }
-
-    @Test
-    void staff_see_both_the_entries_and_the_code_of_their_own_order() {
-        paid();
-
-        assertThat(seenByOwner(Role.ADMIN).offlinePayment().entries()).hasSize(1);
-        assertThat(seenByOwner(Role.ADMIN).pickupCode()).isEqualTo(CODE);
-        assertThat(seenByOwner(Role.CUSTOMER).offlinePayment().entries()).isNull();
     }
 
     @Test
@@ -867,7 +862,7 @@ class OfflinePaymentRulesTest {
     void a_pickup_takes_no_money_for_an_order_that_is_in_doubt() {
         chosen(AT_PICKUP).then(it -> it.holds().setInDoubt(true));
 
-        assertThat(payAtPickup(CODE, TOTAL)).isEqualTo(new Outcome.OnHold(FulfilmentHold.IN_DOUBT));
+        assertThat(payAtPickup(CODE, TOTAL)).satisfies(heldFor(FulfilmentHold.IN_DOUBT));
         stored.assertUnchanged();
     }
 
@@ -882,7 +877,7 @@ class OfflinePaymentRulesTest {
 
     @Test
     void a_pickup_takes_no_money_before_a_method_is_chosen() {
-        assertThat(payAtPickup(CODE, TOTAL)).isEqualTo(new Outcome.NoOfflinePayment());
+        assertThat(payAtPickup(CODE, TOTAL)).satisfies(refusedFor(Obstacle.NO_OFFLINE_PAYMENT));
     }
 
     @Test
@@ -1089,6 +1084,27 @@ class OfflinePaymentRulesTest {
                 it -> it.offlinePayment().payAtPickup(code, entry(Kind.RECEIVED, amount)));
     }
 
+    @Test
+    void a_withdrawal_statement_holds_an_unpaid_order_through_its_payment() {
+        chosen(TRANSFER).then(it -> it.holds().holdForStatement());
+        stored.cancel(BY_STAFF, BAROLO, 1);
+        assertThat(OrderView.of(stored.order).displayStatus()).isEqualTo(DisplayStatus.WITHDRAWN);
+
+        var entry =
+                new NewEntry(
+                        new UUID(7, 7),
+                        MoneyEntry.Kind.RECEIVED,
+                        MoneyEntry.Means.TRANSFER,
+                        stored.order.total(),
+                        "Mina");
+        stored.then(it -> it.offlinePayment().record(entry, false)).committed();
+
+        assertThat(stored.order.status()).isEqualTo(PREPARING);
+        assertThat(stored.<Outcome>change(it -> it.pickup().ready(null, CODE)))
+                .satisfies(heldFor(FulfilmentHold.WITHDRAWAL));
+        assertThat(stored.then(it -> it.holds().endReview()).order.hold()).isNull();
+    }
+
     private Outcome collect() {
         return stored.change(it -> it.pickup().collect(CODE, CUSTOMER, "Mina"));
     }
@@ -1100,22 +1116,5 @@ class OfflinePaymentRulesTest {
                         order -> order.offline().moneyMissing(),
                         order -> order.offline().surplus())
                 .containsExactly(status, missing, surplus);
-    }
-
-    private OrderView seenByOwner(Role role) {
-        return OrderView.of(
-                stored.order,
-                new Caller(
-                        CUSTOMER,
-                        "Mina",
-                        Set.of(role),
-                        true,
-                        true,
-                        null,
-                        null,
-                        null,
-                        null,
-                        Set.of(),
-                        false));
     }
 }

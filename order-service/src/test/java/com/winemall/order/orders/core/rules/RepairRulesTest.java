@@ -1,5 +1,7 @@
 package com.winemall.order.orders.core.rules;
 
+import static com.winemall.order.orders.core.Refusals.heldFor;
+import static com.winemall.order.orders.core.Refusals.refusedFor;
 import static com.winemall.order.orders.core.StoredOrder.ALMAVIVA;
 import static com.winemall.order.orders.core.StoredOrder.BAROLO;
 import static com.winemall.order.orders.core.StoredOrder.BY_CUSTOMER;
@@ -15,6 +17,7 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.order.orders.core.StoredOrder;
+import com.winemall.order.orders.core.actions.Obstacle;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.order.OrderStatus;
@@ -28,7 +31,6 @@ import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundState;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome.Done;
-import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome.OnHold;
 import com.winemall.order.orders.core.rules.RepairRules.KeepOption;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +46,7 @@ class RepairRulesTest {
 
         it.then(order ->
                 assertThat(order.pickup().collect("123456", StoredOrder.CUSTOMER, "Choi"))
-                        .isEqualTo(new FulfilmentRules.Outcome.ShippingStopped()));
+                        .satisfies(refusedFor(Obstacle.SHIPPING_STOPPED)));
         assertThat(it.order.status()).isEqualTo(OrderStatus.READY);
     }
 
@@ -52,8 +54,7 @@ class RepairRulesTest {
     void a_short_order_is_not_sent_also_after_a_doubt_has_ended() {
         var it = inDoubt(anOrder().paid(), true).then(order -> order.holds().setShort(true));
 
-        assertThat(ship(inDoubt(it, false)))
-                .isEqualTo(new FulfilmentRules.Outcome.OnHold(FulfilmentHold.SHORT));
+        assertThat(ship(inDoubt(it, false))).satisfies(heldFor(FulfilmentHold.SHORT));
         assertThat(ship(it.then(order -> order.holds().setShort(false)))).isInstanceOf(Done.class);
     }
 
@@ -61,7 +62,7 @@ class RepairRulesTest {
     void an_order_in_doubt_is_neither_sent_nor_refunded_until_the_doubt_ends() {
         var it = inDoubt(anOrder().paid(), true);
 
-        assertThat(ship(it)).isEqualTo(new OnHold(FulfilmentHold.IN_DOUBT));
+        assertThat(ship(it)).satisfies(heldFor(FulfilmentHold.IN_DOUBT));
         assertThat(it.refund(BAROLO, 1, true)).isInstanceOf(AdjustOrder.Outcome.NotPossible.class);
         assertThat(it.cancel(BY_CUSTOMER, BAROLO, 1))
                 .isInstanceOf(AdjustOrder.Outcome.NotPossible.class);

@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core.rules;
 
+import static com.winemall.order.orders.core.Refusals.refusedFor;
 import static com.winemall.order.orders.core.StoredOrder.ALMAVIVA;
 import static com.winemall.order.orders.core.StoredOrder.BAROLO;
 import static com.winemall.order.orders.core.StoredOrder.CUSTOMER;
@@ -20,6 +21,7 @@ import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.order.orders.core.StoredOrder;
+import com.winemall.order.orders.core.actions.Obstacle;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.Store;
 import com.winemall.order.orders.core.fulfilment.StoreId;
@@ -133,7 +135,7 @@ class ReplacementRulesTest {
                         List.of(
                                 ship(replacement, refunded),
                                 ship(replacement, it.copy().disputed(dispute(DisputeStatus.OPEN)))))
-                .hasOnlyElementsOfType(FulfilmentRules.Outcome.ReplacementNotPaidFor.class);
+                .allSatisfy(refusedFor(Obstacle.REPLACEMENT_NOT_PAID_FOR));
         assertThat(ship(replacement, it)).isInstanceOf(FulfilmentRules.Outcome.Done.class);
     }
 

@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core.rules;
 
+import static com.winemall.order.orders.core.Refusals.heldFor;
 import static com.winemall.order.orders.core.StoredOrder.ALMAVIVA;
 import static com.winemall.order.orders.core.StoredOrder.BAROLO;
 import static com.winemall.order.orders.core.StoredOrder.BY_CUSTOMER;
@@ -168,10 +169,7 @@ class WithdrawalRulesTest {
                         .change(locked ->
                                 locked.withdrawals().request(BAROLO, 1, WithdrawalReason.DAMAGED));
 
-        assertThat(tooLate)
-                .isEqualTo(
-                        new Outcome.NotPossible(
-                                "Wine of this order could be returned until 2026-03-10T00:00:00Z"));
+        assertThat(tooLate).isEqualTo(new Outcome.NotPossible("The withdrawal period has ended"));
     }
 
     @Test
@@ -197,8 +195,7 @@ class WithdrawalRulesTest {
         assertThat(packed.event(WithdrawalRequested.class).reason())
                 .isEqualTo(WithdrawalReason.CHANGED_MIND);
         FulfilmentRules.Outcome shipment = packed.change(locked -> locked.box().ship(PARCEL));
-        assertThat(shipment)
-                .isEqualTo(new FulfilmentRules.Outcome.OnHold(FulfilmentHold.WITHDRAWAL));
+        assertThat(shipment).satisfies(heldFor(FulfilmentHold.WITHDRAWAL));
 
         packed.refund(BAROLO, 1, true);
 
