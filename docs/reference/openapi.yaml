@@ -1490,6 +1490,48 @@ paths:
           type:
           - string
           - "null"
+      - description: The decimal mark of quantities such as `3.000`.
+        in: query
+        name: decimalMark
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - POINT
+          - COMMA
+      - description: "The sheets to read, starting at 1: `1,3`. Required if a workbook\
+          \ has several."
+        in: query
+        name: sheets
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "The encoding of a text file. Defaults to that of `Content-Type`,\
+          \ or is detected."
+        in: query
+        name: charset
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: The separator of a text file. Detected by default.
+        in: query
+        name: separator
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - TAB
+          - SEMICOLON
+          - COMMA
+          - PIPE
       - description: "A spreadsheet's answers, by question ID: `3fa9c1d2e0b47a65:CREDIT,…\
           `. They are saved for files with the same headers."
         in: query
@@ -1526,7 +1568,7 @@ paths:
   /api/bank-statements/columns:
     post:
       description: |-
-        Returns the column mapping for a spreadsheet without importing it. camt files need no mapping.
+        Returns the first transfers as they would be read, without importing anything. For a spreadsheet it also returns the column mapping.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: bankStatementColumns
@@ -1552,6 +1594,57 @@ paths:
           \ Empty to confirm that all rows count."
         in: query
         name: skipRows
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: The decimal mark of quantities such as `3.000`.
+        in: query
+        name: decimalMark
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - POINT
+          - COMMA
+      - description: "The sheets to read, starting at 1: `1,3`. Required if a workbook\
+          \ has several."
+        in: query
+        name: sheets
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "The encoding of a text file. Defaults to that of `Content-Type`,\
+          \ or is detected."
+        in: query
+        name: charset
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: The separator of a text file. Detected by default.
+        in: query
+        name: separator
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - TAB
+          - SEMICOLON
+          - COMMA
+          - PIPE
+      - description: "The answers so far, by question ID: `3fa9c1d2e0b47a65:CREDIT,…\
+          `."
+        in: query
+        name: answers
         required: false
         schema:
           type:
@@ -1613,6 +1706,48 @@ paths:
           type:
           - string
           - "null"
+      - description: The decimal mark of quantities such as `3.000`.
+        in: query
+        name: decimalMark
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - POINT
+          - COMMA
+      - description: "The sheets to read, starting at 1: `1,3`. Required if a workbook\
+          \ has several."
+        in: query
+        name: sheets
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "The encoding of a text file. Defaults to that of `Content-Type`,\
+          \ or is detected."
+        in: query
+        name: charset
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: The separator of a text file. Detected by default.
+        in: query
+        name: separator
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - TAB
+          - SEMICOLON
+          - COMMA
+          - PIPE
       - description: "The answers so far, by question ID: `3fa9c1d2e0b47a65:CREDIT,…\
           `."
         in: query
@@ -9494,6 +9629,37 @@ paths:
         schema:
           type: boolean
           default: false
+      - description: "The sheets to read, starting at 1: `1,3`. Required if a workbook\
+          \ has several."
+        in: query
+        name: sheets
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "The encoding of a text file. Defaults to that of `Content-Type`,\
+          \ or is detected."
+        in: query
+        name: charset
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: The separator of a text file. Detected by default.
+        in: query
+        name: separator
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - TAB
+          - SEMICOLON
+          - COMMA
+          - PIPE
       - description: A unique key that makes the request safe to retry.
         in: header
         name: Idempotency-Key
@@ -9530,7 +9696,7 @@ paths:
   /api/products/imports/columns:
     post:
       description: |-
-        Returns the detected column mapping and all importable fields, without importing anything.
+        Returns the column mapping, all importable fields and the first rows' values, without importing anything.
 
         **Roles:** `ADMIN`.
       operationId: importColumns
@@ -9561,6 +9727,48 @@ paths:
           type:
           - string
           - "null"
+      - description: The decimal mark of quantities such as `3.000`.
+        in: query
+        name: decimalMark
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - POINT
+          - COMMA
+      - description: "The sheets to read, starting at 1: `1,3`. Required if a workbook\
+          \ has several."
+        in: query
+        name: sheets
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "The encoding of a text file. Defaults to that of `Content-Type`,\
+          \ or is detected."
+        in: query
+        name: charset
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: The separator of a text file. Detected by default.
+        in: query
+        name: separator
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - TAB
+          - SEMICOLON
+          - COMMA
+          - PIPE
       requestBody:
         content:
           application/octet-stream:
@@ -9715,6 +9923,48 @@ paths:
           type:
           - string
           - "null"
+      - description: The decimal mark of quantities such as `3.000`.
+        in: query
+        name: decimalMark
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - POINT
+          - COMMA
+      - description: "The sheets to read, starting at 1: `1,3`. Required if a workbook\
+          \ has several."
+        in: query
+        name: sheets
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "The encoding of a text file. Defaults to that of `Content-Type`,\
+          \ or is detected."
+        in: query
+        name: charset
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: The separator of a text file. Detected by default.
+        in: query
+        name: separator
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - TAB
+          - SEMICOLON
+          - COMMA
+          - PIPE
       - description: The default producer for new products.
         in: query
         name: producer
@@ -10186,6 +10436,48 @@ paths:
           type:
           - string
           - "null"
+      - description: The decimal mark of quantities such as `3.000`.
+        in: query
+        name: decimalMark
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - POINT
+          - COMMA
+      - description: "The sheets to read, starting at 1: `1,3`. Required if a workbook\
+          \ has several."
+        in: query
+        name: sheets
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "The encoding of a text file. Defaults to that of `Content-Type`,\
+          \ or is detected."
+        in: query
+        name: charset
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: The separator of a text file. Detected by default.
+        in: query
+        name: separator
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - TAB
+          - SEMICOLON
+          - COMMA
+          - PIPE
       - description: The default producer for new products.
         in: query
         name: producer
@@ -10443,6 +10735,48 @@ paths:
           type:
           - string
           - "null"
+      - description: The decimal mark of quantities such as `3.000`.
+        in: query
+        name: decimalMark
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - POINT
+          - COMMA
+      - description: "The sheets to read, starting at 1: `1,3`. Required if a workbook\
+          \ has several."
+        in: query
+        name: sheets
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "The encoding of a text file. Defaults to that of `Content-Type`,\
+          \ or is detected."
+        in: query
+        name: charset
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: The separator of a text file. Detected by default.
+        in: query
+        name: separator
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - TAB
+          - SEMICOLON
+          - COMMA
+          - PIPE
       - description: "The meaning of the quantities: units sold (`SALES`), signed\
           \ adjustments (`DIFFERENCES`), units received (`DELIVERIES`) or a stocktake\
           \ (`COUNT`)."
@@ -10519,7 +10853,7 @@ paths:
   /api/products/stock-updates/files/columns:
     post:
       description: |-
-        Returns the detected column mapping, without importing anything.
+        Returns the column mapping and the first rows' values, without importing anything.
 
         **Roles:** `CELLAR`, `ADMIN`.
       operationId: stockUpdateColumns
@@ -10550,6 +10884,48 @@ paths:
           type:
           - string
           - "null"
+      - description: The decimal mark of quantities such as `3.000`.
+        in: query
+        name: decimalMark
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - POINT
+          - COMMA
+      - description: "The sheets to read, starting at 1: `1,3`. Required if a workbook\
+          \ has several."
+        in: query
+        name: sheets
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "The encoding of a text file. Defaults to that of `Content-Type`,\
+          \ or is detected."
+        in: query
+        name: charset
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: The separator of a text file. Detected by default.
+        in: query
+        name: separator
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - TAB
+          - SEMICOLON
+          - COMMA
+          - PIPE
       requestBody:
         content:
           application/octet-stream:
@@ -12916,6 +13292,48 @@ paths:
           type:
           - string
           - "null"
+      - description: The decimal mark of quantities such as `3.000`.
+        in: query
+        name: decimalMark
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - POINT
+          - COMMA
+      - description: "The sheets to read, starting at 1: `1,3`. Required if a workbook\
+          \ has several."
+        in: query
+        name: sheets
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "The encoding of a text file. Defaults to that of `Content-Type`,\
+          \ or is detected."
+        in: query
+        name: charset
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: The separator of a text file. Detected by default.
+        in: query
+        name: separator
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - TAB
+          - SEMICOLON
+          - COMMA
+          - PIPE
       requestBody:
         content:
           application/json:
@@ -12956,7 +13374,7 @@ paths:
   /api/sales/{id}/allocations/columns:
     post:
       description: |-
-        Returns the column mapping for a file without importing it.
+        Returns the column mapping and the first rows' values, without importing anything.
 
         **Roles:** `ADMIN`.
 
@@ -12996,6 +13414,48 @@ paths:
           type:
           - string
           - "null"
+      - description: The decimal mark of quantities such as `3.000`.
+        in: query
+        name: decimalMark
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - POINT
+          - COMMA
+      - description: "The sheets to read, starting at 1: `1,3`. Required if a workbook\
+          \ has several."
+        in: query
+        name: sheets
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "The encoding of a text file. Defaults to that of `Content-Type`,\
+          \ or is detected."
+        in: query
+        name: charset
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: The separator of a text file. Detected by default.
+        in: query
+        name: separator
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - TAB
+          - SEMICOLON
+          - COMMA
+          - PIPE
       requestBody:
         content:
           application/octet-stream:
@@ -13209,6 +13669,48 @@ paths:
           type:
           - string
           - "null"
+      - description: The decimal mark of quantities such as `3.000`.
+        in: query
+        name: decimalMark
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - POINT
+          - COMMA
+      - description: "The sheets to read, starting at 1: `1,3`. Required if a workbook\
+          \ has several."
+        in: query
+        name: sheets
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "The encoding of a text file. Defaults to that of `Content-Type`,\
+          \ or is detected."
+        in: query
+        name: charset
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: The separator of a text file. Detected by default.
+        in: query
+        name: separator
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - TAB
+          - SEMICOLON
+          - COMMA
+          - PIPE
       requestBody:
         content:
           application/octet-stream:
@@ -15634,6 +16136,48 @@ paths:
           type:
           - string
           - "null"
+      - description: The decimal mark of quantities such as `3.000`.
+        in: query
+        name: decimalMark
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - POINT
+          - COMMA
+      - description: "The sheets to read, starting at 1: `1,3`. Required if a workbook\
+          \ has several."
+        in: query
+        name: sheets
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "The encoding of a text file. Defaults to that of `Content-Type`,\
+          \ or is detected."
+        in: query
+        name: charset
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: The separator of a text file. Detected by default.
+        in: query
+        name: separator
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - TAB
+          - SEMICOLON
+          - COMMA
+          - PIPE
       requestBody:
         content:
           application/octet-stream:
@@ -15659,7 +16203,7 @@ paths:
   /api/shipments/imports/columns:
     post:
       description: |-
-        Returns the column mapping for a carrier's file without importing it.
+        Returns the column mapping and the first rows' values, without importing anything.
 
         **Roles:** `CELLAR`, `ADMIN`.
       operationId: shipmentImportColumns
@@ -15690,6 +16234,48 @@ paths:
           type:
           - string
           - "null"
+      - description: The decimal mark of quantities such as `3.000`.
+        in: query
+        name: decimalMark
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - POINT
+          - COMMA
+      - description: "The sheets to read, starting at 1: `1,3`. Required if a workbook\
+          \ has several."
+        in: query
+        name: sheets
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "The encoding of a text file. Defaults to that of `Content-Type`,\
+          \ or is detected."
+        in: query
+        name: charset
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: The separator of a text file. Detected by default.
+        in: query
+        name: separator
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - TAB
+          - SEMICOLON
+          - COMMA
+          - PIPE
       requestBody:
         content:
           application/octet-stream:
@@ -16533,6 +17119,48 @@ paths:
           type:
           - string
           - "null"
+      - description: The decimal mark of quantities such as `3.000`.
+        in: query
+        name: decimalMark
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - POINT
+          - COMMA
+      - description: "The sheets to read, starting at 1: `1,3`. Required if a workbook\
+          \ has several."
+        in: query
+        name: sheets
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "The encoding of a text file. Defaults to that of `Content-Type`,\
+          \ or is detected."
+        in: query
+        name: charset
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: The separator of a text file. Detected by default.
+        in: query
+        name: separator
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - TAB
+          - SEMICOLON
+          - COMMA
+          - PIPE
       requestBody:
         content:
           application/octet-stream:
@@ -16560,7 +17188,7 @@ paths:
   /api/users/imports/columns:
     post:
       description: |-
-        Returns the detected column mapping, without importing anything. The fields are `email`, which is required, `name`, `lastName`, `language`, `groups`, `note`, `consent`, `consentAt` and `unsubscribedAt`, and for the delivery address `company`, `street`, `houseNumber`, `line2`, `postalCode`, `town`, `country` and `phone`.
+        Returns the column mapping and the first rows' values, without importing anything. The fields are `email`, which is required, `name`, `lastName`, `language`, `groups`, `note`, `consent`, `consentAt` and `unsubscribedAt`, and for the delivery address `company`, `street`, `houseNumber`, `line2`, `postalCode`, `town`, `country` and `phone`.
 
         **Roles:** `ADMIN`.
       operationId: customerImportCustomerColumns
@@ -16591,6 +17219,48 @@ paths:
           type:
           - string
           - "null"
+      - description: The decimal mark of quantities such as `3.000`.
+        in: query
+        name: decimalMark
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - POINT
+          - COMMA
+      - description: "The sheets to read, starting at 1: `1,3`. Required if a workbook\
+          \ has several."
+        in: query
+        name: sheets
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: "The encoding of a text file. Defaults to that of `Content-Type`,\
+          \ or is detected."
+        in: query
+        name: charset
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: The separator of a text file. Detected by default.
+        in: query
+        name: separator
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - TAB
+          - SEMICOLON
+          - COMMA
+          - PIPE
       requestBody:
         content:
           application/octet-stream:
@@ -23048,7 +23718,7 @@ components:
         groups:
           type: array
           description: "The groups into which the column splits the rows; empty unless\
-            \ there are 2 to 8, or one may be cancelled."
+            \ there are 2 to 8, the column is a status, or one may be cancelled."
           items:
             $ref: "#/components/schemas/FileRowGroup"
         number:
@@ -23082,8 +23752,12 @@ components:
       - required
     FilePreview:
       type: object
-      description: A preview of a file's column mapping.
+      description: How an import would read a file. A camt file has only `rows` and
+        `values`.
       properties:
+        charset:
+          type: string
+          description: The encoding of a text file.
         columns:
           type: array
           description: The file's columns.
@@ -23094,6 +23768,9 @@ components:
           description: The importable fields.
           items:
             $ref: "#/components/schemas/FileField"
+        quantityQuestion:
+          $ref: "#/components/schemas/QuantityQuestion"
+          description: Present if the value of a quantity depends on the decimal mark.
         remembered:
           type: boolean
           description: Whether the mapping was reused from an earlier file.
@@ -23101,6 +23778,19 @@ components:
           type: integer
           format: int32
           description: The number of non-empty rows below the header.
+        separator:
+          type: string
+          description: The separator of a text file.
+          enum:
+          - TAB
+          - SEMICOLON
+          - COMMA
+          - PIPE
+        sheets:
+          type: array
+          description: A workbook's sheets that have any text.
+          items:
+            $ref: "#/components/schemas/FileSheet"
         titleRow:
           type: integer
           format: int32
@@ -23110,13 +23800,21 @@ components:
           description: "The first rows, from which the header row can be chosen."
           items:
             $ref: "#/components/schemas/FileRow"
+        values:
+          type: array
+          description: "The first rows, as the import reads them with these columns,\
+            \ and without the groups that are proposed for skipping."
+          items:
+            $ref: "#/components/schemas/FileValues"
       required:
       - columns
       - fields
       - remembered
       - rows
+      - sheets
       - titleRow
       - topRows
+      - values
     FileRow:
       type: object
       description: A row of an uploaded file.
@@ -23159,6 +23857,71 @@ components:
       - rows
       - skip
       - value
+    FileSheet:
+      type: object
+      description: A sheet of an uploaded workbook.
+      properties:
+        firstRow:
+          type: integer
+          format: int32
+          description: "The number that the sheet's row 1 has in the import, because\
+            \ the numbers continue from one sheet to the next; absent if the sheet\
+            \ is not chosen."
+        name:
+          type: string
+          description: The sheet's name.
+        number:
+          type: integer
+          format: int32
+          description: The sheet's number in the parameter `sheets`.
+      required:
+      - name
+      - number
+    FileValue:
+      type: object
+      description: The value that a row gives a field.
+      properties:
+        field:
+          type: string
+          description: The field name.
+        kind:
+          type: string
+          description: "The form of `text`. `DAY` and `INSTANT` are in ISO 8601, and\
+            \ a `NUMBER` has a decimal point. For `UNUSED` and `OPEN_QUESTION` it\
+            \ is the cell, which gives no value."
+          enum:
+          - EMPTY
+          - TEXT
+          - NUMBER
+          - BOOLEAN
+          - DAY
+          - INSTANT
+          - UNUSED
+          - OPEN_QUESTION
+        text:
+          type: string
+          description: The first 100 characters of the value.
+      required:
+      - field
+      - kind
+      - text
+    FileValues:
+      type: object
+      description: "A row of an uploaded file, as the import reads it."
+      properties:
+        row:
+          type: integer
+          format: int32
+          description: "The row number, starting at 1; for a camt file, the position\
+            \ of the transfer."
+        values:
+          type: array
+          description: The value of each field.
+          items:
+            $ref: "#/components/schemas/FileValue"
+      required:
+      - row
+      - values
     Finding:
       type: object
       description: A rule violation found by the consistency audit.
@@ -23840,6 +24603,12 @@ components:
           type: integer
           format: int32
           description: The number of rows that would change nothing.
+        values:
+          type: array
+          description: "The first rows as they are read, with texts in the export\
+            \ format."
+          items:
+            $ref: "#/components/schemas/FileValues"
         withPhotos:
           type: integer
           format: int32
@@ -23862,6 +24631,7 @@ components:
       - remarked
       - skipped
       - unchanged
+      - values
       - withPhotos
       - withoutFoodInformation
       - withoutSize
@@ -31266,6 +32036,30 @@ components:
       required:
       - provider
       - state
+    QuantityQuestion:
+      type: object
+      description: The question that the parameter `decimalMark` answers.
+      properties:
+        answer:
+          type: string
+          description: The given or saved answer; absent while it is open.
+          enum:
+          - POINT
+          - COMMA
+        example:
+          type: string
+          description: "The first quantity that depends on the answer, as the file\
+            \ has it."
+        withComma:
+          type: number
+          description: Its value if the comma is the decimal mark.
+        withPoint:
+          type: number
+          description: Its value if the point is the decimal mark.
+      required:
+      - example
+      - withComma
+      - withPoint
     QuoteView:
       type: object
       description: The financial effect of removing items from an order.

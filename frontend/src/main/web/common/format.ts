@@ -9,7 +9,7 @@ const timeZone = shop.zone;
 // such as none for the forint since CLDR 48.
 const { currency, currencyDigits: digits } = shop;
 /** English dates are written the British way, with the day first. */
-const locale = language === "en" ? "en-GB" : language;
+export const locale = language === "en" ? "en-GB" : language;
 
 const dates = (options: Intl.DateTimeFormatOptions) => {
   // The format is created on first use, because that takes a phone several milliseconds and most

@@ -2231,12 +2231,17 @@ export interface components {
             required: boolean;
         };
         FilePreview: {
+            charset?: string;
             columns: components["schemas"]["FileColumn"][];
             fields: components["schemas"]["FileField"][];
+            quantityQuestion?: components["schemas"]["QuantityQuestion"];
             remembered: boolean;
             rows: number;
+            separator?: "TAB" | "SEMICOLON" | "COMMA" | "PIPE";
+            sheets: components["schemas"]["FileSheet"][];
             titleRow: number;
             topRows: components["schemas"]["FileRow"][];
+            values: components["schemas"]["FileValues"][];
         };
         FileRow: {
             number: number;
@@ -2248,6 +2253,20 @@ export interface components {
             rows: number;
             skip: boolean;
             value: string;
+        };
+        FileSheet: {
+            firstRow?: number;
+            name: string;
+            number: number;
+        };
+        FileValue: {
+            field: string;
+            kind: "EMPTY" | "TEXT" | "NUMBER" | "BOOLEAN" | "DAY" | "INSTANT" | "UNUSED" | "OPEN_QUESTION";
+            text: string;
+        };
+        FileValues: {
+            row: number;
+            values: components["schemas"]["FileValue"][];
         };
         Finding: {
             acknowledgement?: components["schemas"]["Acknowledgement"];
@@ -2415,6 +2434,7 @@ export interface components {
             remarked: components["schemas"]["RemarkedRow"][];
             skipped: number;
             unchanged: number;
+            values: components["schemas"]["FileValues"][];
             withPhotos: number;
             withoutFoodInformation: number;
             withoutSize: number;
@@ -4046,6 +4066,12 @@ export interface components {
             provider: string;
             state: "WORKS" | "NOT_SET_UP" | "KEY_REJECTED" | "NO_RESPONSE";
             webhookReceived?: boolean;
+        };
+        QuantityQuestion: {
+            answer?: "POINT" | "COMMA";
+            example: string;
+            withComma: number;
+            withPoint: number;
         };
         QuoteView: {
             deliveryCostAdded: number;
@@ -5740,6 +5766,10 @@ export interface operations {
                 titleRow?: number | null;
                 columns?: string | null;
                 skipRows?: string | null;
+                decimalMark?: "POINT" | "COMMA" | null;
+                sheets?: string | null;
+                charset?: string | null;
+                separator?: "TAB" | "SEMICOLON" | "COMMA" | "PIPE" | null;
                 answers?: string | null;
             };
         };
@@ -5763,6 +5793,11 @@ export interface operations {
                 titleRow?: number | null;
                 columns?: string | null;
                 skipRows?: string | null;
+                decimalMark?: "POINT" | "COMMA" | null;
+                sheets?: string | null;
+                charset?: string | null;
+                separator?: "TAB" | "SEMICOLON" | "COMMA" | "PIPE" | null;
+                answers?: string | null;
             };
         };
         requestBody: {
@@ -5785,6 +5820,10 @@ export interface operations {
                 titleRow?: number | null;
                 columns?: string | null;
                 skipRows?: string | null;
+                decimalMark?: "POINT" | "COMMA" | null;
+                sheets?: string | null;
+                charset?: string | null;
+                separator?: "TAB" | "SEMICOLON" | "COMMA" | "PIPE" | null;
                 answers?: string | null;
             };
         };
@@ -8715,6 +8754,9 @@ export interface operations {
         parameters: {
             query?: {
                 dryRun?: boolean;
+                sheets?: string | null;
+                charset?: string | null;
+                separator?: "TAB" | "SEMICOLON" | "COMMA" | "PIPE" | null;
             };
             header?: {
                 "Idempotency-Key"?: string;
@@ -8740,6 +8782,10 @@ export interface operations {
                 titleRow?: number | null;
                 columns?: string | null;
                 skipRows?: string | null;
+                decimalMark?: "POINT" | "COMMA" | null;
+                sheets?: string | null;
+                charset?: string | null;
+                separator?: "TAB" | "SEMICOLON" | "COMMA" | "PIPE" | null;
             };
         };
         requestBody: {
@@ -8809,6 +8855,10 @@ export interface operations {
                 titleRow?: number | null;
                 columns?: string | null;
                 skipRows?: string | null;
+                decimalMark?: "POINT" | "COMMA" | null;
+                sheets?: string | null;
+                charset?: string | null;
+                separator?: "TAB" | "SEMICOLON" | "COMMA" | "PIPE" | null;
                 producer?: string | null;
                 type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | "GOODS" | null;
                 country?: string | null;
@@ -8951,6 +9001,10 @@ export interface operations {
                 titleRow?: number | null;
                 columns?: string | null;
                 skipRows?: string | null;
+                decimalMark?: "POINT" | "COMMA" | null;
+                sheets?: string | null;
+                charset?: string | null;
+                separator?: "TAB" | "SEMICOLON" | "COMMA" | "PIPE" | null;
                 producer?: string | null;
                 type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | "GOODS" | null;
                 country?: string | null;
@@ -9028,6 +9082,10 @@ export interface operations {
                 titleRow?: number | null;
                 columns?: string | null;
                 skipRows?: string | null;
+                decimalMark?: "POINT" | "COMMA" | null;
+                sheets?: string | null;
+                charset?: string | null;
+                separator?: "TAB" | "SEMICOLON" | "COMMA" | "PIPE" | null;
                 kind: "SALES" | "DIFFERENCES" | "DELIVERIES" | "COUNT";
                 at?: string | null;
                 day?: string | null;
@@ -9055,6 +9113,10 @@ export interface operations {
                 titleRow?: number | null;
                 columns?: string | null;
                 skipRows?: string | null;
+                decimalMark?: "POINT" | "COMMA" | null;
+                sheets?: string | null;
+                charset?: string | null;
+                separator?: "TAB" | "SEMICOLON" | "COMMA" | "PIPE" | null;
             };
         };
         requestBody: {
@@ -9939,6 +10001,10 @@ export interface operations {
                 titleRow?: number | null;
                 columns?: string | null;
                 skipRows?: string | null;
+                decimalMark?: "POINT" | "COMMA" | null;
+                sheets?: string | null;
+                charset?: string | null;
+                separator?: "TAB" | "SEMICOLON" | "COMMA" | "PIPE" | null;
             };
             path: {
                 id: string;
@@ -9966,6 +10032,10 @@ export interface operations {
                 titleRow?: number | null;
                 columns?: string | null;
                 skipRows?: string | null;
+                decimalMark?: "POINT" | "COMMA" | null;
+                sheets?: string | null;
+                charset?: string | null;
+                separator?: "TAB" | "SEMICOLON" | "COMMA" | "PIPE" | null;
             };
             path: {
                 id: string;
@@ -10040,6 +10110,10 @@ export interface operations {
                 titleRow?: number | null;
                 columns?: string | null;
                 skipRows?: string | null;
+                decimalMark?: "POINT" | "COMMA" | null;
+                sheets?: string | null;
+                charset?: string | null;
+                separator?: "TAB" | "SEMICOLON" | "COMMA" | "PIPE" | null;
             };
             path: {
                 id: string;
@@ -11018,6 +11092,10 @@ export interface operations {
                 titleRow?: number | null;
                 columns?: string | null;
                 skipRows?: string | null;
+                decimalMark?: "POINT" | "COMMA" | null;
+                sheets?: string | null;
+                charset?: string | null;
+                separator?: "TAB" | "SEMICOLON" | "COMMA" | "PIPE" | null;
             };
         };
         requestBody: {
@@ -11040,6 +11118,10 @@ export interface operations {
                 titleRow?: number | null;
                 columns?: string | null;
                 skipRows?: string | null;
+                decimalMark?: "POINT" | "COMMA" | null;
+                sheets?: string | null;
+                charset?: string | null;
+                separator?: "TAB" | "SEMICOLON" | "COMMA" | "PIPE" | null;
             };
         };
         requestBody: {
@@ -11367,6 +11449,10 @@ export interface operations {
                 titleRow?: number | null;
                 columns?: string | null;
                 skipRows?: string | null;
+                decimalMark?: "POINT" | "COMMA" | null;
+                sheets?: string | null;
+                charset?: string | null;
+                separator?: "TAB" | "SEMICOLON" | "COMMA" | "PIPE" | null;
             };
         };
         requestBody: {
@@ -11389,6 +11475,10 @@ export interface operations {
                 titleRow?: number | null;
                 columns?: string | null;
                 skipRows?: string | null;
+                decimalMark?: "POINT" | "COMMA" | null;
+                sheets?: string | null;
+                charset?: string | null;
+                separator?: "TAB" | "SEMICOLON" | "COMMA" | "PIPE" | null;
             };
         };
         requestBody: {

@@ -43,32 +43,27 @@ export function BankStatementsPage() {
   );
 }
 
-/** A camt file has no columns. Banks also offer it as an archive of several days. */
-const isCamt = async (file: File) =>
-  /\.zip$/i.test(file.name) || (await file.slice(0, 2000).text()).includes(":camt.");
-
 function Upload({ hasMatches, reload }: { hasMatches: boolean; reload: () => Promise<void> }) {
   const [uploaded, setUploaded] = useState<Api["UploadedStatement"]>();
-  const upload = async ({ body, headers }: Omit<ChosenFile, "query">, query = {}) => {
-    const response = await call("POST", apiPath("/api/bank-statements", query), { body, headers });
+  const upload = async ({ body, headers, query }: ChosenFile, inputs: Record<string, string>) => {
+    const path = apiPath("/api/bank-statements", { ...query, answers: answersIn(inputs) });
+    const response = await call("POST", path, { body, headers });
     await reload();
     setUploaded(response);
   };
   return (
     <Section title={words.upload}>
       <FileImport
-        columnsPath={(query) => apiPath("/api/bank-statements/columns", query)}
+        columnsPath={(query, answers) =>
+          apiPath("/api/bank-statements/columns", { ...query, answers: answersIn(answers) })
+        }
         label={words.file}
         hint={words.fileHint}
         fields={words.fields}
         button={words.match}
         questions={StatementQuestions}
-        action={(file, inputs) => upload(file, { ...file.query, answers: answersIn(inputs) })}
-        withoutColumns={{
-          accept: ".xml,.zip,.052,.053,.054,.c52,.c53,.c54",
-          applies: isCamt,
-          action: upload,
-        }}
+        action={upload}
+        alsoAccepts=".xml,.zip,.052,.053,.054,.c52,.c53,.c54"
         onChange={() => {
           clearOutcome();
           setUploaded(undefined);

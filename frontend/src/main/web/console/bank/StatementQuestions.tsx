@@ -3,7 +3,7 @@ import type { Api } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { call, type Problem, problemOf } from "../../common/session";
 import { FileFailure } from "../FileFailure";
-import type { ChosenFile } from "../FileImport";
+import type { QuestionsProps } from "../FileImport";
 import { text } from "../text";
 
 type Question = Api["StatementQuestion"];
@@ -17,9 +17,12 @@ export const answersIn = (inputs: Record<string, string>) =>
     .join(",");
 
 /** Asks what the rows of a spreadsheet mean. Each answer is an input named by its question's ID. */
-export function StatementQuestions({ of: { body, headers, query } }: { of: ChosenFile }) {
+export function StatementQuestions({
+  of: { body, headers, query },
+  answers,
+  onAnswer,
+}: QuestionsProps) {
   const [loaded, setLoaded] = useState<{ questions?: Question[]; problem?: Problem }>({});
-  const [answers, setAnswers] = useState<Record<string, string>>({});
   const path = apiPath("/api/bank-statements/questions", query);
   useEffect(() => {
     let isCurrent = true;
@@ -45,14 +48,14 @@ export function StatementQuestions({ of: { body, headers, query } }: { of: Chose
               key={it.id}
               of={it}
               answer={answers[it.id] ?? it.answer ?? ""}
-              onAnswer={(answer) => setAnswers({ ...answers, [it.id]: answer })}
+              onAnswer={(answer) => onAnswer({ ...answers, [it.id]: answer })}
             />
           ))}
       </div>
     </div>
   );
   return (
-    <fieldset>
+    <fieldset class="file-step">
       <legend>{words.title}</legend>
       <p class="soft">{words.detail}</p>
       {questions.some((it) => it.subject === "AMOUNT" && !it.answer) && (

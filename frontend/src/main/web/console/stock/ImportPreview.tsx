@@ -2,6 +2,7 @@ import type { Api } from "../../common/api";
 import { sizeOf } from "../../common/pictures";
 import { shop } from "../../common/shop";
 import { Head, Table } from "../Board";
+import { ValueTable } from "../files/ValueTable";
 import { text } from "../text";
 import { labelOf, valueOf } from "./importCells";
 import { ImportRemarks } from "./ImportRemarks";
@@ -31,6 +32,8 @@ export function ImportPreview({ of: preview }: { of: Api["ImportPreview"] }) {
         </p>
       )}
       {preview.withPhotos > 0 && <p>{words.photos.named({ wines: preview.withPhotos })}</p>}
+      <h3>{text.files.firstRows}</h3>
+      <ValueTable of={preview.values} labelOf={labelOf} format={valueOf} />
       {created > 0 && (
         <NewWines of={examples.filter(({ changes }) => changes.length === 0)} total={created} />
       )}

@@ -1,7 +1,8 @@
 import { useId, useState } from "preact/hooks";
-import { lettersOf, nameOf, type ChooserProps } from "../FileImport";
+import { fieldsIn, giving, lettersOf, nameOf, visibleColumns } from "../files/choice";
+import type { ColumnsProps, FieldGroups } from "../files/ColumnList";
 import { text } from "../text";
-import { isFact, labelOf } from "./importCells";
+import { isFact } from "./importCells";
 
 const MAIN_FIELDS = [
   "name",
@@ -25,74 +26,29 @@ const MAIN_FIELDS = [
 
 const isPrice = (field: string) => /^price\d*$/.test(field);
 
-/**
- * Shows each column of a list of wines with some of its values, and lets the merchant say what it
- * holds. Columns that are left out have to be confirmed.
- */
-export function WineColumns({ of: { fields, columns, remembered }, onChoose }: ChooserProps) {
+export const wineFieldGroups: FieldGroups = ({ fields }, field) => {
+  const words = text.wineImport.fieldGroups;
+  const names = fields.map(({ name }) => name);
+  const fact = isFact(field) ? field : fields.find((it) => isFact(it.name) && !it.column)?.name;
+  return [
+    [words.main, fact ? [...MAIN_FIELDS, fact] : MAIN_FIELDS],
+    [words.prices, names.filter(isPrice)],
+    [words.others, names.filter((it) => !MAIN_FIELDS.includes(it) && !isPrice(it) && !isFact(it))],
+  ];
+};
+
+/** Has the merchant confirm the column of the selling price, and those that are left out. */
+export function WineColumns({ of: preview, onChoose }: ColumnsProps) {
+  const { fields, remembered } = preview;
   const words = text.wineImport;
   const id = useId();
   const [hasNoPrices, setHasNoPrices] = useState(false);
-  const names = fields.map(({ name }) => name);
-  const fieldsOf = (column: number) => fields.filter((it) => it.column === column);
-  // An empty column matters if it has a field, because it empties that field in a row with an id.
-  const visibleColumns = columns.filter(
-    (it) => it.examples.length > 0 || fieldsOf(it.number).length > 0,
-  );
-  const skipped = visibleColumns.filter((it) => fieldsOf(it.number).length === 0);
+  const columns = visibleColumns(preview);
+  const skipped = columns.filter((it) => fieldsIn(preview, it.number).length === 0);
   const priceColumn = fields.find(({ name }) => name === "price")?.column;
   const hasSizePrices = fields.some(({ name, column }) => column && /^price\d/.test(name));
-  const choose = (column: number, field: string) =>
-    onChoose({
-      ...Object.fromEntries(fieldsOf(column).map(({ name }) => [name, undefined])),
-      ...(field && { [field]: column }),
-    });
-  const freeFact = fields.find(({ name, column }) => isFact(name) && !column)?.name;
-  const groupsFor = (field: string): [string, string[]][] => [
-    [
-      words.fieldGroups.main,
-      [...MAIN_FIELDS, ...(isFact(field) ? [field] : freeFact ? [freeFact] : [])],
-    ],
-    [words.fieldGroups.prices, names.filter(isPrice)],
-    [
-      words.fieldGroups.others,
-      names.filter((it) => !MAIN_FIELDS.includes(it) && !isPrice(it) && !isFact(it)),
-    ],
-  ];
   return (
     <>
-      <ul class="import-columns" aria-label={text.files.columns}>
-        {visibleColumns.map(({ number, title, examples }) => {
-          const field = fieldsOf(number)[0]?.name ?? "";
-          return (
-            <li key={number} class={field ? "" : "unanswered"}>
-              <label for={`${id}-${number}`}>
-                {lettersOf(number)}
-                {title && `${text.colon} ${title}`}
-              </label>
-              <p class="soft" id={`${id}-${number}-values`}>
-                {examples.join(" · ") || text.files.emptyColumn}
-              </p>
-              <select
-                class="input"
-                id={`${id}-${number}`}
-                aria-describedby={`${id}-${number}-values`}
-                value={field}
-                onChange={({ currentTarget }) => choose(number, currentTarget.value)}
-              >
-                <option value="">{text.files.notImported}</option>
-                {groupsFor(field).map(([label, users]) => (
-                  <optgroup label={label}>
-                    {users.map((it) => (
-                      <option value={it}>{labelOf(it)}</option>
-                    ))}
-                  </optgroup>
-                ))}
-              </select>
-            </li>
-          );
-        })}
-      </ul>
       <div class="field">
         <label for={`${id}-price`}>{words.whichPrice}</label>
         <select
@@ -102,12 +58,12 @@ export function WineColumns({ of: { fields, columns, remembered }, onChoose }: C
           value={priceColumn ?? (hasSizePrices || hasNoPrices ? "none" : "")}
           onChange={({ currentTarget: { value } }) => {
             setHasNoPrices(value === "none");
-            if (Number(value)) choose(Number(value), "price");
+            if (Number(value)) onChoose(giving(preview, Number(value), "price"));
             else onChoose({ price: undefined });
           }}
         >
           <option value="">{text.files.choose}</option>
-          {visibleColumns.map((it) => (
+          {columns.map((it) => (
             <option value={it.number}>
               {nameOf(it)} ({it.examples.slice(0, 2).join(" · ")})
             </option>

@@ -8,13 +8,13 @@ import { download } from "../download";
 import { FileImport, type ChosenFile } from "../FileImport";
 import { Section } from "../Section";
 import { text } from "../text";
-import { IMPORT_LABELS } from "./fieldLabels";
+import { labelOf, valueOf } from "./importCells";
 import { ImportDrafts } from "./ImportDrafts";
 import { ImportJob } from "./ImportJob";
 import { ImportOptions, optionsOf } from "./ImportOptions";
 import type { Answers } from "./ImportReadings";
 import { ImportReview, previewOf, type Previewed } from "./ImportReview";
-import { WineColumns } from "./WineColumns";
+import { WineColumns, wineFieldGroups } from "./WineColumns";
 
 const POLL_MILLIS = 1_000;
 
@@ -72,8 +72,10 @@ export function WineImportPage() {
             columnsPath={(query) => apiPath("/api/products/imports/columns", query)}
             label={words.chooseFile}
             hint={words.fileHint}
-            fields={IMPORT_LABELS}
-            chooser={WineColumns}
+            fields={labelOf}
+            fieldGroups={wineFieldGroups}
+            formatValue={valueOf}
+            columnChecks={WineColumns}
             button={words.confirmColumns}
             action={showPreview}
             onChange={reset}

@@ -8,12 +8,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Collects the cells of one sheet while a file is parsed, and rejects the file as soon as they
-/// would take too much of the heap.
+/// Collects the cells of a file while it is parsed, and rejects the file as soon as they would take
+/// too much of the heap.
 final class CellCollector {
 
     /// What a string costs beside its characters.
@@ -33,11 +36,13 @@ final class CellCollector {
 
     private final SortedMap<Integer, List<String>> rows = new TreeMap<>();
     private final Map<String, String> sharedTexts = new HashMap<>();
+    private final Map<Integer, Set<Integer>> fractions = new HashMap<>();
     private long heapBytes;
 
     /// @param row the 0-based row index
     /// @param column the 0-based column index
-    void put(int row, int column, String raw) {
+    /// @param isNumber whether a workbook stores the cell as a number
+    void put(int row, int column, String raw, boolean isNumber) {
         var text = raw.isEmpty() ? "" : cleaned(raw);
         if (text.isEmpty()) {
             return;
@@ -49,21 +54,30 @@ final class CellCollector {
             heapBytes += REFERENCE_BYTES;
         }
         cells.set(column, shared(text));
+        if (isNumber && text.contains(".")) {
+            fractions.merge(row, Set.of(column), CellCollector::union);
+            heapBytes += REFERENCE_BYTES;
+        }
         FileLimit.CELLS.check(heapBytes);
         // TitledSheet checks the exact number, once the header is known.
         FileLimit.ROWS.check(rows.size() - TitledSheet.TOP_ROWS);
     }
 
-    boolean isEmpty() {
-        return rows.isEmpty();
-    }
-
-    List<SpreadsheetReader.Row> rows() {
-        return rows.entrySet().stream()
+    /// @param number the number of the last row to leave out, from 1
+    List<SpreadsheetReader.Row> rowsAfter(int number) {
+        return rows.tailMap(number).entrySet().stream()
                 .map(it ->
                         new SpreadsheetReader.Row(
-                                it.getKey() + 1, Collections.unmodifiableList(it.getValue())))
+                                it.getKey() + 1,
+                                Collections.unmodifiableList(it.getValue()),
+                                fractions.getOrDefault(it.getKey(), Set.of())))
                 .toList();
+    }
+
+    /// An immutable set takes a tenth of the heap of a `HashSet`.
+    private static Set<Integer> union(Set<Integer> some, Set<Integer> others) {
+        return Stream.concat(some.stream(), others.stream())
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     private String shared(String text) {

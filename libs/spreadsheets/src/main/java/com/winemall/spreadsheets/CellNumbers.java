@@ -1,9 +1,8 @@
 package com.winemall.spreadsheets;
 
+import com.winemall.spreadsheets.cells.SerialDates;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.time.LocalTime;
-import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.apache.poi.ss.usermodel.DateUtil;
@@ -24,8 +23,6 @@ final class CellNumbers {
 
     private static final MathContext EXCEL_DIGITS = new MathContext(15);
     private static final double EXACT_BELOW = 1e15;
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
 
     /// The parts of a format that are printed as they are, and its colours and conditions.
     private static final Pattern LITERAL = Pattern.compile("\"[^\"]*\"|[\\\\_*].|\\[[^]]*]");
@@ -40,13 +37,7 @@ final class CellNumbers {
     static String text(
             double value, int formatIndex, @Nullable String format, boolean countsFrom1904) {
         if (isDate(formatIndex, format) && DateUtil.isValidExcelDate(value)) {
-            var time = DateUtil.getLocalDateTime(value, countsFrom1904, true);
-            if (value < 1) {
-                return DateTimeFormatter.ISO_LOCAL_TIME.format(time);
-            }
-            return time.toLocalTime().equals(LocalTime.MIDNIGHT)
-                    ? time.toLocalDate().toString()
-                    : TIME.format(time);
+            return SerialDates.text(value, countsFrom1904);
         }
         if (!(Math.abs(value) < EXACT_BELOW)) {
             return String.format(Locale.ROOT, "%E", value);

@@ -1,13 +1,21 @@
 package com.winemall.spreadsheets;
 
+import com.winemall.spreadsheets.cells.DecimalMark;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.sql.Timestamp;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.context.annotation.Import;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
 
 /// What an import uses to read a file by the merchant's choice of columns (ADR 63). A service gets
 /// it with `@Import(ColumnChoiceService.class)`.
@@ -18,19 +26,22 @@ import org.springframework.stereotype.Component;
 ///
 /// ```java
 /// static final ImportLayout LAYOUT = ImportLayout.of("customers",
-///         ImportField.required("email", "Email address", "이메일"),
-///         ImportField.optional("name", "Full name", "이름"));
+///         ImportField.required("email"), ImportField.optional("name"));
 ///
-/// var file = choices.read(LAYOUT, SpreadsheetReader.read(body), choice);
+/// var file = choices.read(LAYOUT, choices.open(body, choice), choice);
 /// file.rows().forEach(row -> add(row.number(), row.get("email"), row.get("name")));
 /// choices.save(file);
 /// ```
 @Component
+@Import(EmptyUploadAdvice.class)
 public class ColumnChoiceService {
 
     /// The decisions about [RowGroup]s are saved beside the mapping, under the layout's name with
     /// this suffix: `-12:cancelled` is skipped, and `+3:void` is not.
     private static final String GROUPS = "#groups";
+
+    /// The suffix under which the decimal mark of quantities is saved.
+    private static final String MARK = "#mark";
 
     private final JdbcClient jdbc;
     private final Clock clock;
@@ -40,38 +51,61 @@ public class ColumnChoiceService {
         this.clock = clock;
     }
 
-    /// Shows how a file would be read, even if a required field has no column. It changes nothing.
+    /// Parses the body of the current request. Its `Content-Type` may name the encoding.
     ///
+    /// @throws ProblemException `INVALID_REQUEST` with a [FileError] if the file cannot be read
+    public Spreadsheet open(byte[] body, ColumnChoice choice) {
+        var attributes = (ServletRequestAttributes) RequestContextHolder.currentRequestAttributes();
+        var type = attributes.getRequest().getHeader(HttpHeaders.CONTENT_TYPE);
+        var declared = type == null ? null : MediaType.parseMediaType(type).getCharset();
+        return SpreadsheetReader.read(
+                body,
+                choice.charset() == null && declared != null
+                        ? choice.withCharset(declared.name())
+                        : choice);
+    }
+
+    /// Shows how a file would be read, even if [#read] would reject it. It changes nothing.
+    ///
+    /// @param values a function that reads the first rows as the import does
     /// @throws ProblemException `INVALID_REQUEST` if the choice does not fit the file
     public FilePreview preview(
-            ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
-        var file = map(layout, rows, choice);
-        return FilePreview.of(file, ColumnMapping.top(rows), savedDecisions(file));
+            ImportLayout layout,
+            Spreadsheet sheets,
+            ColumnChoice choice,
+            Function<MappedFile, List<FileValues>> values) {
+        var keys =
+                Stream.concat(titleKeys(sheets), Stream.of(TitledSheet.keyWithoutTitles(sheets)));
+        var file = ColumnMapping.map(layout, sheets, choice, saved(layout, keys));
+        return FilePreview.of(file, savedDecisions(file), values);
     }
 
-    /// @throws ProblemException `INVALID_REQUEST` if the choice does not fit the file, a required
-    ///   field has no column, letters of a chosen cell are lost, or it is open whether cancelled
-    ///   rows count
-    public MappedFile read(
-            ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
-        return map(layout, rows, choice).checked();
+    /// A file without titles gets no saved choice here, because another file may have as many
+    /// columns. [#preview] proposes that choice, so that the merchant sees its values first.
+    ///
+    /// @throws ProblemException `INVALID_REQUEST` if the choice does not fit the file, or leaves a
+    ///   question open ([MappedFile#checked])
+    public MappedFile read(ImportLayout layout, Spreadsheet sheets, ColumnChoice choice) {
+        return ColumnMapping.map(layout, sheets, choice, saved(layout, titleKeys(sheets)))
+                .checked();
     }
 
-    /// Saves the merchant's choice for later files with the same titles. It does nothing if the
-    /// file has no titles.
+    /// Saves the merchant's choice for later files with the same titles. A file without titles is
+    /// known by the number of its columns.
     public void save(MappedFile file) {
-        if (!file.sheet().hasTitles()) {
-            return;
-        }
         if (file.origin() == MappedFile.Origin.CHOSEN) {
-            store(file.layout().name(), file, ColumnChoice.format(file.columns()));
+            store(file.layout().key(), file, ColumnChoice.format(file.columns()));
+        }
+        var mark = file.choice().decimalMark();
+        if (mark != null) {
+            store(file.layout().key() + MARK, file, mark.name());
         }
         if (file.hasChosenGroups()) {
             var decisions =
                     file.decisionsAfter(savedDecisions(file)).entrySet().stream()
                             .map(it -> (it.getValue() ? "-" : "+") + it.getKey())
                             .collect(Collectors.joining(","));
-            store(file.layout().name() + GROUPS, file, decisions);
+            store(file.layout().key() + GROUPS, file, decisions);
         }
     }
 
@@ -79,8 +113,8 @@ public class ColumnChoiceService {
         return jdbc
                 .sql(
                         "select unnest(string_to_array(columns, ',')) from column_choice where layout = :layout and titles_hash = :titles")
-                .param("layout", file.layout().name() + GROUPS)
-                .param("titles", TitledSheet.fingerprint(file.sheet().titles()))
+                .param("layout", file.layout().key() + GROUPS)
+                .param("titles", file.sheet().key())
                 .query((row, _) -> row.getString(1))
                 .list()
                 .stream()
@@ -96,24 +130,28 @@ public class ColumnChoiceService {
                         do update set columns = excluded.columns, chosen_at = excluded.chosen_at
                         """)
                 .param("layout", layout)
-                .param("titles", TitledSheet.fingerprint(file.sheet().titles()))
+                .param("titles", file.sheet().key())
                 .param("columns", choice)
                 .param("now", Timestamp.from(clock.instant()))
                 .update();
     }
 
-    private MappedFile map(
-            ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
-        var savedMappings =
-                jdbc.sql(
-                                "select titles_hash, columns from column_choice where layout = :layout and titles_hash = any(:titles)")
-                        .param("layout", layout.name())
-                        .param(
-                                "titles",
-                                ColumnMapping.top(rows).stream()
-                                        .map(TitledSheet::fingerprint)
-                                        .toArray(String[]::new))
-                        .query(RecordMapper.toMap(String.class, String.class));
-        return ColumnMapping.map(layout, rows, choice, savedMappings);
+    private static Stream<String> titleKeys(Spreadsheet sheets) {
+        return sheets.topRows().stream().map(TitledSheet::fingerprint);
+    }
+
+    private SavedChoices saved(ImportLayout layout, Stream<String> keys) {
+        var all = keys.toArray(String[]::new);
+        return new SavedChoices(
+                saved(layout.key(), all, String.class),
+                saved(layout.key() + MARK, all, DecimalMark.class));
+    }
+
+    private <T> Map<String, T> saved(String layout, String[] keys, Class<T> type) {
+        return jdbc.sql(
+                        "select titles_hash, columns from column_choice where layout = :layout and titles_hash = any(:titles)")
+                .param("layout", layout)
+                .param("titles", keys)
+                .query(RecordMapper.toMap(String.class, type));
     }
 }

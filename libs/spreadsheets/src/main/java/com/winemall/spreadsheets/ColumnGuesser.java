@@ -1,23 +1,21 @@
 package com.winemall.spreadsheets;
 
-import java.text.Normalizer;
+import static com.winemall.spreadsheets.ColumnTitles.key;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// Guesses the header row and the column mapping. It would rather guess no column than a wrong one,
 /// because the merchant notices a missing column sooner.
 final class ColumnGuesser {
 
-    private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
     private static final Pattern DETAILS = Pattern.compile("\\([^)]*\\)|\\[[^]]*]|\\d");
 
     /// A number or an email address, which is unlikely in a header row.
@@ -27,18 +25,13 @@ final class ColumnGuesser {
 
     private final ImportLayout layout;
 
-    /// The titles of each field as they are compared, the best first.
-    private final Map<String, List<String>> keys = new LinkedHashMap<>();
+    /// The titles of each field as they are compared, with their ranks.
+    private final Map<String, Map<String, Integer>> keys = new LinkedHashMap<>();
 
     ColumnGuesser(ImportLayout layout) {
         this.layout = layout;
         for (var field : layout.fields()) {
-            keys.put(
-                    field.name(),
-                    Stream.concat(Stream.of(field.name()), field.titles().stream())
-                            .map(ColumnGuesser::key)
-                            .filter(it -> !it.isEmpty())
-                            .toList());
+            keys.put(field.name(), ColumnTitles.of(layout, field));
         }
     }
 
@@ -63,7 +56,9 @@ final class ColumnGuesser {
                 top.stream()
                         .filter(it -> spansTable(it, top))
                         .findFirst()
-                        .filter(ColumnGuesser::hasOnlyWords);
+                        .filter(it ->
+                                hasOnlyWords(it)
+                                        && (knownFields(it) > 0 || !resemblesNext(it, top)));
         return most == 1 && first.isPresent() ? best : first.orElse(TitledSheet.NO_TITLES);
     }
 
@@ -79,13 +74,29 @@ final class ColumnGuesser {
     private Optional<String> fieldTitled(String title) {
         var forms = List.of(key(title), looseKey(title));
         return keys.entrySet().stream()
-                .filter(it -> !Collections.disjoint(it.getValue(), forms))
+                .filter(it -> !Collections.disjoint(it.getValue().keySet(), forms))
                 .map(Map.Entry::getKey)
                 .findFirst();
     }
 
     private static boolean hasOnlyWords(SpreadsheetReader.Row row) {
         return row.cells().stream().noneMatch(VALUE.asMatchPredicate());
+    }
+
+    /// Codes such as `JD0146` are no numbers, but the rows below them have digits in the same
+    /// columns.
+    private static boolean resemblesNext(
+            SpreadsheetReader.Row row, List<SpreadsheetReader.Row> top) {
+        var digits = cellsWithDigits(row);
+        return digits.contains(true)
+                && top.stream()
+                        .filter(it -> it.number() > row.number())
+                        .limit(1)
+                        .allMatch(it -> cellsWithDigits(it).equals(digits));
+    }
+
+    private static List<Boolean> cellsWithDigits(SpreadsheetReader.Row row) {
+        return row.cells().stream().map(it -> it.chars().anyMatch(Character::isDigit)).toList();
     }
 
     private static boolean spansTable(SpreadsheetReader.Row row, List<SpreadsheetReader.Row> top) {
@@ -127,18 +138,20 @@ final class ColumnGuesser {
     /// only one, because `Price (net)` and `Price (gross)` leave open which of them is meant.
     private List<Match> matches(TitledSheet sheet) {
         var titles = sheet.titles().cells();
-        var exact = titles.stream().map(ColumnGuesser::key).toList();
+        var exact = titles.stream().map(ColumnTitles::key).toList();
         var loose = titles.stream().map(ColumnGuesser::looseKey).toList();
         List<Match> matches = new ArrayList<>();
         keys.forEach((field, titleKeys) -> {
-            for (int rank = 0; rank < titleKeys.size(); rank++) {
-                var title = titleKeys.get(rank);
+            for (var known : titleKeys.entrySet()) {
+                var title = known.getKey();
                 boolean isLoose = !exact.contains(title);
                 int column = (isLoose ? loose : exact).indexOf(title);
                 if (column >= 0 && (!isLoose || column == loose.lastIndexOf(title))) {
                     boolean isEmpty = !sheet.hasValues(column);
                     boolean isOwnName = !isEmpty && titles.get(column).equals(field);
-                    matches.add(new Match(field, column, isOwnName, isLoose, isEmpty, rank));
+                    matches.add(
+                            new Match(
+                                    field, column, isOwnName, isLoose, isEmpty, known.getValue()));
                 }
             }
         });
@@ -152,9 +165,9 @@ final class ColumnGuesser {
 
     /// Returns every column, from 0, that has one of the field's titles.
     List<Integer> titledAs(String field, TitledSheet sheet) {
-        var titleKeys = keys.getOrDefault(field, List.of());
+        var titleKeys = keys.getOrDefault(field, Map.of());
         return IntStream.range(0, sheet.width())
-                .filter(it -> titleKeys.contains(key(sheet.titles().cell(it))))
+                .filter(it -> titleKeys.containsKey(key(sheet.titles().cell(it))))
                 .boxed()
                 .toList();
     }
@@ -164,16 +177,11 @@ final class ColumnGuesser {
         return passing > 0 && passing * 2 >= sheet.values(column).count();
     }
 
-    private static String key(String title) {
-        var withoutAccents = Normalizer.normalize(title, Normalizer.Form.NFKD);
-        return PUNCTUATION.matcher(withoutAccents).replaceAll("").toLowerCase(Locale.ROOT);
-    }
-
     private static String looseKey(String title) {
         return key(DETAILS.matcher(title).replaceAll(""));
     }
 
-    /// @param rank the place of the title among those of the field
+    /// @param rank the place of the title among those of the field in its language
     private record Match(
             String field,
             int column,

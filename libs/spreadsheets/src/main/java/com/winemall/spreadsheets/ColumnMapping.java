@@ -1,7 +1,6 @@
 package com.winemall.spreadsheets;
 
 import com.winemall.starter.web.ProblemException;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -12,52 +11,48 @@ public final class ColumnMapping {
     private ColumnMapping() {}
 
     /// Reads a file as [ColumnChoiceService#read] does when no choice is saved.
-    public static MappedFile read(
-            ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
-        return map(layout, rows, choice, Map.of()).checked();
+    public static MappedFile read(ImportLayout layout, Spreadsheet file, ColumnChoice choice) {
+        return map(layout, file, choice, SavedChoices.NONE).checked();
     }
 
-    /// @param savedMappings the saved column mappings, by header fingerprint
     static MappedFile map(
-            ImportLayout layout,
-            List<SpreadsheetReader.Row> rows,
-            ColumnChoice choice,
-            Map<String, String> savedMappings) {
+            ImportLayout layout, Spreadsheet file, ColumnChoice choice, SavedChoices saved) {
         var guesser = new ColumnGuesser(layout);
         var titles =
                 choice.titleRow() != null
-                        ? row(rows, choice.titleRow())
-                        : top(rows).stream()
+                        ? row(file, choice.titleRow())
+                        : file.topRows().stream()
                                 .filter(it ->
-                                        savedMappings.containsKey(TitledSheet.fingerprint(it)))
+                                        saved.columns().containsKey(TitledSheet.fingerprint(it)))
                                 .findFirst()
-                                .orElseGet(() -> guesser.titles(top(rows)));
-        var sheet = TitledSheet.of(rows, titles);
+                                .orElseGet(() -> guesser.titles(file.topRows()));
+        var sheet = TitledSheet.of(file, titles);
+        var completed =
+                choice.decimalMark() == null
+                        ? choice.withDecimalMark(saved.decimalMarks().get(sheet.key()))
+                        : choice;
         if (choice.columns() != null) {
             return new MappedFile(
                     layout,
                     sheet,
                     chosen(layout, sheet, choice.columns()),
                     MappedFile.Origin.CHOSEN,
-                    choice);
+                    completed);
         }
-        var earlier = savedMappings.get(TitledSheet.fingerprint(titles));
+        var earlier = saved.columns().get(sheet.key());
         if (earlier == null) {
             return new MappedFile(
-                    layout, sheet, guesser.columns(sheet), MappedFile.Origin.GUESSED, choice);
+                    layout, sheet, guesser.columns(sheet), MappedFile.Origin.GUESSED, completed);
         }
         var columns = ColumnChoice.parse(earlier);
         // The choice may be from another version of the import, or name a column without a title.
         columns.entrySet()
                 .removeIf(it -> !layout.has(it.getKey()) || it.getValue() >= sheet.width());
-        return new MappedFile(layout, sheet, columns, MappedFile.Origin.SAVED, choice);
+        return new MappedFile(layout, sheet, columns, MappedFile.Origin.SAVED, completed);
     }
 
-    static List<SpreadsheetReader.Row> top(List<SpreadsheetReader.Row> rows) {
-        return rows.subList(0, Math.min(rows.size(), TitledSheet.TOP_ROWS));
-    }
-
-    private static SpreadsheetReader.Row row(List<SpreadsheetReader.Row> rows, int number) {
+    private static SpreadsheetReader.Row row(Spreadsheet file, int number) {
+        var rows = file.readSheets().getFirst().rows();
         return Stream.concat(Stream.of(TitledSheet.NO_TITLES), rows.stream())
                 .filter(it -> it.number() == number)
                 .findFirst()

@@ -20,6 +20,10 @@ public interface FileError {
         return problem(message(), Map.of());
     }
 
+    default ProblemException problemWithAdvice(String advice) {
+        return problem(message() + ": " + advice, Map.of());
+    }
+
     default ProblemException problemInRow(int row) {
         return problem("row " + row + " " + message(), Map.of("fileRow", row));
     }

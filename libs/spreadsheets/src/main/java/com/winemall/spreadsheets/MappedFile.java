@@ -1,11 +1,14 @@
 package com.winemall.spreadsheets;
 
+import com.winemall.spreadsheets.cells.SerialDates;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -26,7 +29,9 @@ public final class MappedFile {
     private final TitledSheet sheet;
     private final Map<String, Integer> columns;
     private final Origin origin;
-    private final boolean hasChosenGroups;
+    private final ColumnChoice choice;
+    private final Map<String, ImportField.Content> contents;
+    private final QuantityColumns quantities;
     private final Map<String, Integer> skippedGroups;
     private final List<Row> kept;
     private final List<Row> skipped;
@@ -43,7 +48,18 @@ public final class MappedFile {
         this.sheet = sheet;
         this.columns = columns;
         this.origin = origin;
-        this.hasChosenGroups = choice.skipRows() != null;
+        this.choice = choice;
+        this.contents =
+                layout.fields().stream()
+                        .collect(Collectors.toMap(ImportField::name, ImportField::content));
+        this.quantities =
+                new QuantityColumns(
+                        columns.entrySet().stream()
+                                .filter(it ->
+                                        contents.get(it.getKey()) == ImportField.Content.QUANTITY)
+                                .map(Map.Entry::getValue)
+                                .toList(),
+                        choice.decimalMark());
         this.skippedGroups = choice.skippedGroups();
         if (skippedGroups.values().stream().anyMatch(it -> it >= sheet.width())) {
             throw ProblemException.invalid(
@@ -68,6 +84,28 @@ public final class MappedFile {
         return kept.stream()
                 .filter(row -> columns.values().stream().anyMatch(it -> !row.cell(it).isEmpty()))
                 .toList();
+    }
+
+    /// Returns the rows that a preview shows.
+    public List<Row> firstRows() {
+        return rows().stream().limit(FileValues.ROWS_MAX).toList();
+    }
+
+    /// Returns the rows above the header row, and that row.
+    public List<SpreadsheetReader.Row> heading() {
+        return sheet.file().rows().stream()
+                .takeWhile(it -> it.number() <= sheet.titles().number())
+                .toList();
+    }
+
+    /// Returns the field's cells that have a decimal point only because the workbook stores them as
+    /// numbers. No choice of a decimal mark applies to them.
+    public Set<String> numericCells(String field) {
+        int column = columns.getOrDefault(field, -1);
+        return kept.stream()
+                .filter(it -> it.isNumeric(field))
+                .map(it -> it.cell(column))
+                .collect(Collectors.toSet());
     }
 
     /// Also returns the rows that have a text only in other columns, for an import that names them.
@@ -139,9 +177,18 @@ public final class MappedFile {
                 .toList();
     }
 
-    /// @throws ProblemException `INVALID_REQUEST` if a required field has no column, letters of a
-    ///   chosen cell are lost, or it is open whether cancelled rows count
+    /// @throws ProblemException `INVALID_REQUEST` if a required field has no column, or letters of
+    ///   a chosen cell are lost. Also if it is open which sheets or rows count, or what a quantity
+    ///   means
     MappedFile checked() {
+        if (needsSheets()) {
+            var sheets =
+                    sheet.file().sheets().stream().map(it -> it.number() + " (" + it.name() + ")");
+            throw SpreadsheetError.SEVERAL_SHEETS.problemWithAdvice(
+                    "choose among "
+                            + sheets.collect(Collectors.joining(", "))
+                            + " with the parameter sheets");
+        }
         var missing =
                 layout.fields().stream()
                         .filter(it -> it.isRequired() && !has(it.name()))
@@ -162,29 +209,70 @@ public final class MappedFile {
                 }
             }
         }
-        if (layout.asksAboutCancelledRows() && !hasChosenGroups) {
+        if (layout.asksAboutCancelledRows() && !hasChosenGroups()) {
             rejectCancelledRows();
+        }
+        var ambiguous = firstAmbiguousQuantity();
+        if (ambiguous.isPresent() && choice.decimalMark() == null) {
+            throw SpreadsheetError.AMBIGUOUS_QUANTITY.problemInRow(ambiguous.get().row());
         }
         return this;
     }
 
+    /// Whether the workbook has a sheet that would be left out without the caller's say.
+    boolean needsSheets() {
+        var otherSheets = ownExport().map(ImportLayout.OwnExport::otherSheets).orElse(Set.of());
+        return choice.sheets() == null
+                && sheet.file().sheets().stream()
+                        .skip(1)
+                        .anyMatch(it -> !otherSheets.contains(it.name()));
+    }
+
+    private Optional<ImportLayout.OwnExport> ownExport() {
+        return Optional.ofNullable(layout.ownExport())
+                .filter(it -> !Collections.disjoint(it.titles(), titles()));
+    }
+
+    Optional<QuantityColumns.AmbiguousCell> firstAmbiguousQuantity() {
+        return quantities.firstAmbiguous(kept.stream().map(it -> it.cells).toList());
+    }
+
     /// They are not just skipped, because some programs cancel a row by adding a negative one.
     private void rejectCancelledRows() {
-        var ids = groups().filter(RowGroup::mayBeCancelled).map(RowGroup::id).toList();
-        if (!ids.isEmpty()) {
-            var error = SpreadsheetError.CANCELLED_ROWS;
-            throw error.problem(
-                    "%s: skip them with skipRows=%s, or import all rows with an empty skipRows"
-                            .formatted(error.message(), String.join(",", ids)),
-                    Map.of());
+        boolean isForeign = ownExport().isEmpty();
+        var cancelled = idsOf(groups().filter(RowGroup::mayBeCancelled));
+        var statuses = idsOf(groups().filter(it -> it.isStatus() && isForeign));
+        if (cancelled.isEmpty() && statuses.isEmpty()) {
+            return;
         }
+        var skipping =
+                cancelled.isEmpty()
+                        ? "name those that do not count in skipRows"
+                        : "skip them with skipRows=" + cancelled;
+        throw SpreadsheetError.CANCELLED_ROWS.problemWithAdvice(
+                skipping
+                        + ", or import all rows with an empty skipRows"
+                        + (statuses.isEmpty() ? "" : ". The statuses are " + statuses));
+    }
+
+    private static String idsOf(Stream<RowGroup> groups) {
+        return groups.map(RowGroup::id).collect(Collectors.joining(","));
+    }
+
+    /// Returns the file as it is read once the merchant has accepted all proposals.
+    MappedFile asProposed(Map<String, Boolean> decisions) {
+        var skipRows =
+                hasChosenGroups()
+                        ? choice.skipRows()
+                        : idsOf(groups().filter(it -> proposesToSkip(it, decisions)));
+        return new MappedFile(layout, sheet, columns, Origin.CHOSEN, choice.withSkipRows(skipRows));
     }
 
     /// Returns whether to propose skipping a group.
     ///
     /// @param earlier the merchant's decisions for files with the same titles, by group ID
     boolean proposesToSkip(RowGroup group, Map<String, Boolean> earlier) {
-        return hasChosenGroups
+        return hasChosenGroups()
                 ? skippedGroups.containsKey(group.id())
                 : earlier.getOrDefault(group.id(), isSkippedAtFirst(group));
     }
@@ -212,7 +300,11 @@ public final class MappedFile {
     }
 
     boolean hasChosenGroups() {
-        return hasChosenGroups;
+        return choice.skipRows() != null;
+    }
+
+    ColumnChoice choice() {
+        return choice;
     }
 
     ImportLayout layout() {
@@ -254,7 +346,20 @@ public final class MappedFile {
 
         /// Returns an empty text if the cell is empty, or the field has no column.
         public String get(String field) {
-            return cells.cell(columns.getOrDefault(field, -1));
+            return read(field, columns.getOrDefault(field, -1));
+        }
+
+        /// Whether the field's cell has a decimal point because the workbook stores it as a number.
+        public boolean isNumeric(String field) {
+            return cells.fractions().contains(columns.getOrDefault(field, -1));
+        }
+
+        private String read(String field, int column) {
+            return switch (contents.getOrDefault(field, ImportField.Content.TEXT)) {
+                case TEXT -> cells.cell(column);
+                case DATE -> SerialDates.expanded(cells.cell(column));
+                case QUANTITY -> quantities.read(cells, column);
+            };
         }
 
         /// Returns the cell under this title, whether its column is chosen or not; empty if the
@@ -279,7 +384,7 @@ public final class MappedFile {
             var titled =
                     titledColumns.computeIfAbsent(
                             field, _ -> new ColumnGuesser(layout).titledAs(field, sheet));
-            return Stream.concat(Stream.of(get(field)), titled.stream().map(cells::cell))
+            return Stream.concat(Stream.of(get(field)), titled.stream().map(it -> read(field, it)))
                     .filter(it -> !it.isEmpty())
                     .distinct()
                     .toList();

@@ -14,9 +14,11 @@ import java.util.regex.Pattern;
 /// @param column the 0-based column index
 /// @param example the cell of the first row
 /// @param mayBeCancelled whether the value, or the title of a flag, is a word for "cancelled"
-record RowGroup(int column, String example, int rows, boolean mayBeCancelled) {
+/// @param isStatus whether the column has the title of a status
+record RowGroup(int column, String example, int rows, boolean mayBeCancelled, boolean isStatus) {
 
     private static final int GROUPS_MAX = 8;
+    private static final int STATUSES_MAX = 30;
     private static final int LABEL_LENGTH_MAX = 40;
     private static final int LABEL_DIGITS_MAX = 2;
 
@@ -25,9 +27,11 @@ record RowGroup(int column, String example, int rows, boolean mayBeCancelled) {
 
     /// This list only makes an import ask. It never skips a row.
     private static final Pattern CANCELLED =
-            Pattern.compile("(?:is)?(?:cancell?ed|void(?:ed)?|annulee?|storniert|취소됨?)(?:at|여부)?");
+            Pattern.compile(
+                    "(?:is)?(?:cancell?ed|void(?:ed)?|annulee?|storn(?:o|iert)|geannuleerd|취소됨?)(?:at|여부)?");
 
-    /// Returns the groups of a column. Unless it has a few, only those that may be cancelled.
+    /// Returns the groups of a column. Unless it has a few or is a status, only those that may be
+    /// cancelled.
     static List<RowGroup> in(TitledSheet sheet, int column) {
         var title = sheet.titles().cell(column);
         var groups =
@@ -35,6 +39,7 @@ record RowGroup(int column, String example, int rows, boolean mayBeCancelled) {
                         .map(it -> it.cell(column))
                         .collect(groupingBy(RowGroup::key, LinkedHashMap::new, toList()))
                         .values();
+        boolean isStatus = ColumnTitles.isStatus(title) && sheet.hasValues(column);
         boolean areFew = groups.size() > 1 && groups.size() <= GROUPS_MAX;
         return groups.stream()
                 .map(it ->
@@ -42,9 +47,10 @@ record RowGroup(int column, String example, int rows, boolean mayBeCancelled) {
                                 column,
                                 it.getFirst(),
                                 it.size(),
-                                saysCancelled(UnmappedColumns.Cell.of(title, it.getFirst()))))
-                .filter(it -> areFew || it.mayBeCancelled())
-                .limit(GROUPS_MAX)
+                                saysCancelled(UnmappedColumns.Cell.of(title, it.getFirst())),
+                                isStatus))
+                .filter(it -> areFew || isStatus || it.mayBeCancelled())
+                .limit(isStatus ? STATUSES_MAX : GROUPS_MAX)
                 .toList();
     }
 

@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,10 +39,14 @@ final class TextFile {
     private static final Pattern MARKUP =
             Pattern.compile("(?i)\\s*<(\\?xml|!doctype|html|meta|table|head|style)");
 
+    /// Other encodings have to be chosen, because they are mostly wrong guesses about a short file.
+    private static final Set<String> DETECTED =
+            Set.of("UTF-8", "WINDOWS-1252", "US-ASCII", "EUC-KR");
+
     private TextFile() {}
 
-    static List<SpreadsheetReader.Row> read(byte[] file) throws IOException {
-        var encoding = encodingOf(file);
+    static Spreadsheet read(byte[] file, ColumnChoice choice) throws IOException {
+        var encoding = encodingOf(file, choice);
         var start = new String(file, 0, Math.min(file.length, SAMPLE_BYTES), encoding);
         var sample = start.replace("\uFEFF", "");
         if (MARKUP.matcher(sample).lookingAt()) {
@@ -57,26 +63,45 @@ final class TextFile {
                 text.read();
             }
             var declaration = DECLARATION.matcher(sample);
+            var separator = choice.separator();
             if (declaration.lookingAt()) {
                 text.readLine();
-                return rows(text, declaration.group(1).charAt(0));
+                separator =
+                        Objects.requireNonNullElse(
+                                separator, CellSeparator.of(declaration.group(1).charAt(0)));
+            } else if (separator == null) {
+                separator = separator(sample);
             }
-            return rows(text, separator(sample));
+            var rows = rows(text, separator.character);
+            return new Spreadsheet(
+                    rows.isEmpty() ? List.of() : List.of(new Spreadsheet.Sheet(1, "", 1, rows)),
+                    encoding,
+                    separator);
         }
     }
 
-    /// Other encodings are rejected, because they are mostly wrong guesses about a short file.
-    private static Charset encodingOf(byte[] file) throws IOException {
+    /// A byte order mark overrides the choice, as it does in browsers.
+    private static Charset encodingOf(byte[] file, ColumnChoice choice) throws IOException {
+        var chosen = choice.encoding();
+        if (chosen.isPresent() && UniversalDetector.detectCharsetFromBOM(file) == null) {
+            return widened(chosen.get());
+        }
         return switch (UniversalDetector.detectCharset(new ByteArrayInputStream(file))) {
             // If it is not UTF-8 after all, MappedFile notices the lost letters.
             case null -> StandardCharsets.UTF_8;
-            case "UTF-8" -> StandardCharsets.UTF_8;
             case "UTF-16BE", "UTF-16LE" -> StandardCharsets.UTF_16;
-            // The detector calls a file ASCII although it has no-break spaces.
-            case "WINDOWS-1252", "US-ASCII" -> Charset.forName("windows-1252");
-            // Excel on Korean Windows saves CP949, which adds the rare syllables to EUC-KR.
-            case "EUC-KR" -> Charset.forName("x-windows-949");
+            case String name when DETECTED.contains(name) -> widened(Charset.forName(name));
             default -> throw SpreadsheetError.UNREADABLE.problem();
+        };
+    }
+
+    /// Windows saves supersets under these names: with the euro sign, or with the rare Korean
+    /// syllables. The detector also calls a file ASCII although it has no-break spaces.
+    private static Charset widened(Charset charset) {
+        return switch (charset.name()) {
+            case "US-ASCII", "ISO-8859-1" -> Charset.forName("windows-1252");
+            case "EUC-KR" -> Charset.forName("x-windows-949");
+            default -> charset;
         };
     }
 
@@ -91,19 +116,19 @@ final class TextFile {
             for (; lines.hasNextValue(); row++) {
                 var line = lines.nextValue();
                 for (int column = 0; column < line.length; column++) {
-                    cells.put(row, column, line[column]);
+                    cells.put(row, column, line[column], false);
                 }
             }
         } catch (JacksonException _) {
             throw SpreadsheetError.OPEN_QUOTE.problemInRow(row + 1);
         }
-        return cells.rows();
+        return cells.rowsAfter(0);
     }
 
     /// The first line alone does not determine the separator, because it may be a heading. Nor does
     /// the total count, because addresses and decimals contain commas. Tabs hardly occur in a text,
     /// so they win if the first line or half of the lines have one.
-    private static char separator(String sample) {
+    private static CellSeparator separator(String sample) {
         var lines =
                 QUOTED_CELL
                         .matcher(sample)
@@ -115,10 +140,10 @@ final class TextFile {
         if (lines.isEmpty()
                 || lines.getFirst().contains("\t")
                 || lines.stream().filter(it -> it.contains("\t")).count() * 2 >= lines.size()) {
-            return '\t';
+            return CellSeparator.TAB;
         }
-        return Stream.of('\t', ';', ',', '|')
-                .max(Comparator.comparingLong(it -> regularCells(lines, it)))
+        return Stream.of(CellSeparator.values())
+                .max(Comparator.comparingLong(it -> regularCells(lines, it.character)))
                 .orElseThrow();
     }
 

@@ -3,7 +3,6 @@ package com.winemall.spreadsheets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import javax.xml.parsers.ParserConfigurationException;
@@ -35,13 +34,13 @@ final class XlsxFile {
 
     private XlsxFile() {}
 
-    static List<SpreadsheetReader.Row> read(byte[] file) throws IOException {
+    static Spreadsheet read(byte[] file, SheetCollector cells) throws IOException {
         var channel = new SeekableInMemoryByteChannel(file);
         try (var parts =
                 new LimitedParts(ZipFile.builder().setSeekableByteChannel(channel).get())) {
             var workbook = OPCPackage.open(parts);
             try {
-                return firstSheet(workbook, parts);
+                return readSheets(workbook, parts, cells);
             } finally {
                 workbook.revert();
             }
@@ -50,7 +49,8 @@ final class XlsxFile {
         }
     }
 
-    private static List<SpreadsheetReader.Row> firstSheet(OPCPackage workbook, LimitedParts parts)
+    private static Spreadsheet readSheets(
+            OPCPackage workbook, LimitedParts parts, SheetCollector cells)
             throws IOException, OpenXML4JException, SAXException, ParserConfigurationException {
         var reader = new XSSFReader(workbook);
         var styles = reader.getStylesTable();
@@ -59,15 +59,17 @@ final class XlsxFile {
         parts.limit = FileLimit.CONTENT;
         var texts = new ReadOnlySharedStringsTable(workbook, false);
         parts.limit = FileLimit.XLSX_SHEET;
-        var cells = new CellCollector();
-        while (cells.isEmpty() && sheets.hasNext()) {
+        while (sheets.hasNext()) {
             try (var sheet = sheets.next()) {
+                cells.beginSheet(sheets.getSheetName());
                 var parser = XMLHelper.newXMLReader();
                 parser.setContentHandler(new LimitedSheet(styles, texts, cells, numbers));
                 parser.parse(new InputSource(sheet));
+            } catch (SheetNotChosenException _) {
+                // SAX has no other way to stop before the end of a document.
             }
         }
-        return cells.rows();
+        return cells.finish();
     }
 
     private static boolean countsFrom1904(XSSFReader reader)
@@ -105,8 +107,8 @@ final class XlsxFile {
 
         private long characters;
 
-        LimitedSheet(Styles styles, SharedStrings texts, CellCollector cells, Numbers numbers) {
-            super(styles, texts, new Contents(cells), numbers, false);
+        LimitedSheet(Styles styles, SharedStrings texts, SheetCollector cells, Numbers numbers) {
+            super(styles, texts, new Contents(cells, numbers), numbers, false);
         }
 
         @Override
@@ -122,12 +124,14 @@ final class XlsxFile {
         /// POI puts this before an error such as `#N/A`.
         private static final String ERROR = "ERROR:#";
 
-        private final CellCollector cells;
+        private final SheetCollector cells;
+        private final Numbers numbers;
         private int row;
         private int column;
 
-        Contents(CellCollector cells) {
+        Contents(SheetCollector cells, Numbers numbers) {
             this.cells = cells;
+            this.numbers = numbers;
         }
 
         @Override
@@ -137,7 +141,11 @@ final class XlsxFile {
         }
 
         @Override
-        public void endRow(int index) {}
+        public void endRow(int index) {
+            if (cells.hasSeenEnough()) {
+                throw new SheetNotChosenException();
+            }
+        }
 
         /// @param reference the cell reference, which may be left out if the cell follows the
         ///   previous one
@@ -149,14 +157,19 @@ final class XlsxFile {
                 cells.put(
                         row,
                         column,
-                        text.startsWith(ERROR) ? text.substring(ERROR.length() - 1) : text);
+                        text.startsWith(ERROR) ? text.substring(ERROR.length() - 1) : text,
+                        numbers.hasFormatted);
             }
+            numbers.hasFormatted = false;
         }
     }
 
     private static final class Numbers extends DataFormatter {
 
         private final boolean countsFrom1904;
+
+        /// POI hands each cell over as a text, so only this tells that it was a number.
+        private boolean hasFormatted;
 
         Numbers(boolean countsFrom1904) {
             super(Locale.ROOT);
@@ -165,7 +178,10 @@ final class XlsxFile {
 
         @Override
         public String formatRawCellContents(double value, int formatIndex, String format) {
+            hasFormatted = true;
             return CellNumbers.text(value, formatIndex, format, countsFrom1904);
         }
     }
+
+    private static final class SheetNotChosenException extends RuntimeException {}
 }

@@ -59,7 +59,11 @@ class ColumnMappingTest {
                 SpreadsheetReader.read(
                         "Spring list\nemail,Qty,A,B\nkim@example.com,1,2,3".getBytes(UTF_8));
         var savedMappings =
-                Map.of(TitledSheet.fingerprint(rows.get(1)), "email:1,bottles:3,removedField:2");
+                new SavedChoices(
+                        Map.of(
+                                TitledSheet.fingerprint(rows.rows().get(1)),
+                                "email:1,bottles:3,removedField:2"),
+                        Map.of());
 
         var chosen =
                 ColumnMapping.map(

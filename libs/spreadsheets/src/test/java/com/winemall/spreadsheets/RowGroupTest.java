@@ -67,6 +67,48 @@ class RowGroupTest {
         assertThat(map(file, "").checked().rows()).hasSize(2);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Status, Paid/Storno",
+        "STATUS, Bezahlt/Abbruch",
+        "Statut du ticket, 1/9",
+        "Belegstatus, X",
+        "State, a/b/c/d/e/f/g/h/i",
+        "결제 상태, 완료/반품"
+    })
+    void a_status_column_needs_a_decision_whatever_its_words(String title, String cells) {
+        var file = file(title, cells);
+
+        assertThatThrownBy(() -> map(file, null).checked())
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        it ->
+                                assertThat(it.members())
+                                        .containsEntry("fileError", "CANCELLED_ROWS"));
+        assertThat(proposal(file, Map.of()).split(" ")).hasSameSizeAs(cells.split("/"));
+        assertThat(map(file, "").checked().rows()).hasSameSizeAs(cells.split("/"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Estate, Adler/Merle", "Payment, Cash/Card", "Status, /"})
+    void another_column_needs_no_decision(String title, String cells) {
+        assertThat(map(file(title, cells), null).checked().rows()).hasSize(2);
+    }
+
+    @Test
+    void the_values_of_a_preview_leave_out_the_rows_that_it_proposes_to_skip() {
+        var preview =
+                FilePreview.of(
+                        map(file("Status", "Storno/Paid"), null),
+                        Map.of(),
+                        it ->
+                                it.firstRows().stream()
+                                        .map(row -> FileValues.of(row).build())
+                                        .toList());
+
+        assertThat(preview.values()).extracting(FileValues::row).containsExactly(3);
+    }
+
     @Test
     void a_decision_is_proposed_again_even_after_a_file_without_its_group() {
         var monday = file("Status", "Closed/Test/Void");
@@ -82,11 +124,12 @@ class RowGroupTest {
 
     private static MappedFile map(String file, @Nullable String skipRows) {
         var rows = SpreadsheetReader.read(file.getBytes(UTF_8));
-        return ColumnMapping.map(SALES, rows, new ColumnChoice(1, null, skipRows), Map.of());
+        return ColumnMapping.map(
+                SALES, rows, new ColumnChoice(1, null, skipRows), SavedChoices.NONE);
     }
 
     private static String proposal(String file, Map<String, Boolean> decisions) {
-        return FilePreview.of(map(file, null), List.of(), decisions)
+        return FilePreview.of(map(file, null), decisions, _ -> List.of())
                 .columns()
                 .get(1)
                 .groups()

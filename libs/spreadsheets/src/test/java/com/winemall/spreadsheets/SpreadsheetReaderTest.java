@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.winemall.spreadsheets.export.XlsxWriter;
 import com.winemall.starter.web.ProblemException;
@@ -65,7 +66,7 @@ class SpreadsheetReaderTest {
                 "Prices, net\nValid in March, April\n\nname/abv/price\nA/12,5/9,90\nB, C/13/8,50\n"
                         .replace("/", separator);
 
-        assertThat(SpreadsheetReader.read(file.getBytes(UTF_8)).getLast())
+        assertThat(SpreadsheetReader.read(file.getBytes(UTF_8)).rows().getLast())
                 .isEqualTo(new SpreadsheetReader.Row(6, List.of("B, C", "13", "8,50")));
     }
 
@@ -73,7 +74,7 @@ class SpreadsheetReaderTest {
     void quoted_cells_may_have_separators_and_line_breaks() {
         var file = "\uFEFF\"name\",note\r\nA,\"a; b; c\r\nd; \"\"e\"\"; f\"\r\nB,x\r\n";
 
-        assertThat(SpreadsheetReader.read(file.getBytes(UTF_8)))
+        assertThat(SpreadsheetReader.read(file.getBytes(UTF_8)).rows())
                 .containsExactly(
                         new SpreadsheetReader.Row(1, List.of("name", "note")),
                         new SpreadsheetReader.Row(2, List.of("A", "a; b; c\nd; \"e\"; f")),
@@ -82,7 +83,7 @@ class SpreadsheetReaderTest {
 
     @Test
     void a_declared_separator_is_obeyed() {
-        assertThat(SpreadsheetReader.read("sep=;\na,b,c;d".getBytes(UTF_8)))
+        assertThat(SpreadsheetReader.read("sep=;\na,b,c;d".getBytes(UTF_8)).rows())
                 .containsExactly(new SpreadsheetReader.Row(1, List.of("a,b,c", "d")));
     }
 
@@ -134,10 +135,11 @@ class SpreadsheetReaderTest {
             workbook.write(file);
         }
 
-        assertThat(SpreadsheetReader.read(file.toByteArray()))
+        assertThat(SpreadsheetReader.read(file.toByteArray()).rows())
+                .extracting(SpreadsheetReader.Row::number, SpreadsheetReader.Row::cells)
                 .containsExactly(
-                        new SpreadsheetReader.Row(3, cases.stream().map(Case::text).toList()),
-                        new SpreadsheetReader.Row(4, List.of("", "TRUE", "78000", "레드", "#N/A")));
+                        tuple(3, cases.stream().map(Case::text).toList()),
+                        tuple(4, List.of("", "TRUE", "78000", "레드", "#N/A")));
     }
 
     @Test
@@ -195,8 +197,8 @@ class SpreadsheetReaderTest {
     void the_header_and_a_heading_do_not_count_as_rows() {
         var rows = SpreadsheetReader.read(("Stock\nsku\n" + "a\n".repeat(50_000)).getBytes(UTF_8));
 
-        assertThat(TitledSheet.of(rows, rows.get(1)).body()).hasSize(50_000);
-        assertExceeds(() -> TitledSheet.of(rows, rows.getFirst()), 50_000, "50,000 rows");
+        assertThat(TitledSheet.of(rows, rows.rows().get(1)).body()).hasSize(50_000);
+        assertExceeds(() -> TitledSheet.of(rows, rows.rows().getFirst()), 50_000, "50,000 rows");
         assertExceeds("a\n".repeat(60_000).getBytes(UTF_8), 50_000, "50,000 rows");
     }
 
@@ -264,6 +266,8 @@ class SpreadsheetReaderTest {
     }
 
     private static List<List<String>> cells(byte[] file) {
-        return SpreadsheetReader.read(file).stream().map(SpreadsheetReader.Row::cells).toList();
+        return SpreadsheetReader.read(file).rows().stream()
+                .map(SpreadsheetReader.Row::cells)
+                .toList();
     }
 }

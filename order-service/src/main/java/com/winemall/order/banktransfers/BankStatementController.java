@@ -5,12 +5,14 @@ import com.winemall.order.banktransfers.files.CamtFile;
 import com.winemall.order.banktransfers.files.StatementQuestion;
 import com.winemall.order.banktransfers.files.StatementQuestion.Meaning;
 import com.winemall.order.banktransfers.files.StatementSheet;
+import com.winemall.order.banktransfers.files.StatementValues;
 import com.winemall.order.banktransfers.files.UnsupportedFormat;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.spreadsheets.FilePreview;
 import com.winemall.spreadsheets.MappedFile;
+import com.winemall.spreadsheets.Spreadsheet;
 import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
@@ -65,21 +67,32 @@ class BankStatementController {
         this.settings = settings;
     }
 
+    /// @param answers the answers so far, by question ID: `3fa9c1d2e0b47a65:CREDIT,…`
     @Operation(
             summary = "Preview a bank statement's columns",
             description =
                     """
-                    Returns the column mapping for a spreadsheet without importing it. camt
-                    files need no mapping.
+                    Returns the first transfers as they would be read, without importing anything.
+                    For a spreadsheet it also returns the column mapping.
                     """)
     @RolesAllowed("SUPPORT")
     @HeavyWork(Workload.IMPORT)
     @PostMapping(
             path = "/api/bank-statements/columns",
             consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
-    FilePreview columns(ColumnChoice choice, @RequestBody byte[] file) {
-        return choices.preview(
-                StatementSheet.LAYOUT, rowsOf(SpreadsheetReader.unpacked(file)), choice);
+    FilePreview columns(
+            ColumnChoice choice,
+            @RequestParam(required = false) @Nullable String answers,
+            @RequestBody byte[] file) {
+        var content = SpreadsheetReader.unpacked(file);
+        return CamtFile.read(content)
+                .map(StatementValues::previewOf)
+                .orElseGet(() ->
+                        choices.preview(
+                                StatementSheet.LAYOUT,
+                                open(content, choice),
+                                choice,
+                                mapped -> sheetOf(mapped, parse(answers)).firstValues()));
     }
 
     /// @param answers the answers so far, by question ID: `3fa9c1d2e0b47a65:CREDIT,…`
@@ -101,10 +114,10 @@ class BankStatementController {
             ColumnChoice choice,
             @RequestParam(required = false) @Nullable String answers,
             @RequestBody byte[] file) {
-        var rows = rowsOf(SpreadsheetReader.unpacked(file));
-        var mapped = choices.read(StatementSheet.LAYOUT, rows, choice);
+        var sheets = open(SpreadsheetReader.unpacked(file), choice);
+        var mapped = choices.read(StatementSheet.LAYOUT, sheets, choice);
         return new StatementQuestions(
-                sheetOf(mapped, rows, parse(answers)).questions().stream()
+                sheetOf(mapped, parse(answers)).questions().stream()
                         .sorted(
                                 Comparator.comparing((StatementQuestion it) -> !it.required())
                                         .thenComparing(it -> it.answer() != null)
@@ -166,9 +179,8 @@ class BankStatementController {
 
     private BankStatement readSheet(
             byte[] content, ColumnChoice choice, Map<String, Meaning> submitted) {
-        var rows = rowsOf(content);
-        var mapped = choices.read(StatementSheet.LAYOUT, rows, choice);
-        var sheet = sheetOf(mapped, rows, submitted);
+        var mapped = choices.read(StatementSheet.LAYOUT, open(content, choice), choice);
+        var sheet = sheetOf(mapped, submitted);
         var statement = sheet.read();
         choices.save(mapped);
         var answered =
@@ -177,19 +189,17 @@ class BankStatementController {
         return statement;
     }
 
-    private static List<SpreadsheetReader.Row> rowsOf(byte[] content) {
+    private Spreadsheet open(byte[] content, ColumnChoice choice) {
         UnsupportedFormat.rejectIfMatches(content);
-        return SpreadsheetReader.read(content);
+        return choices.open(content, choice);
     }
 
-    private StatementSheet sheetOf(
-            MappedFile mapped, List<SpreadsheetReader.Row> rows, Map<String, Meaning> submitted) {
+    private StatementSheet sheetOf(MappedFile mapped, Map<String, Meaning> submitted) {
         Map<String, Meaning> answers = new HashMap<>();
         mapped.fingerprint().map(savedAnswers::of).ifPresent(answers::putAll);
         answers.putAll(submitted);
         var shop = settings.get();
-        return new StatementSheet(
-                mapped, rows, shop.region().currency(), shop.law().country(), answers);
+        return new StatementSheet(mapped, shop.region().currency(), shop.law().country(), answers);
     }
 
     private static Map<String, Meaning> parse(@Nullable String answers) {

@@ -14,7 +14,6 @@ import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.spreadsheets.FilePreview;
-import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.heavy.HeavyWork;
 import com.winemall.starter.web.heavy.Workload;
@@ -73,14 +72,23 @@ class ShipmentImportController {
 
     @Operation(
             summary = "Preview a tracking file's columns",
-            description = "Returns the column mapping for a carrier's file without importing it.")
+            description =
+                    "Returns the column mapping and the first rows' values, without importing anything.")
     @RolesAllowed("CELLAR")
     @HeavyWork(Workload.IMPORT)
     @PostMapping(
             path = "/api/shipments/imports/columns",
             consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
     FilePreview columns(ColumnChoice choice, @RequestBody byte[] file) {
-        return choices.preview(TrackingFile.LAYOUT, SpreadsheetReader.read(file), choice);
+        return choices.preview(
+                TrackingFile.LAYOUT,
+                choices.open(file, choice),
+                choice,
+                mapped -> TrackingFile.values(mapped, today()));
+    }
+
+    private LocalDate today() {
+        return LocalDate.ofInstant(clock.instant(), settings.get().law().zone());
     }
 
     /// @param carrier the default carrier for rows without one
@@ -110,8 +118,8 @@ class ShipmentImportController {
                     String carrier,
             ColumnChoice choice,
             @RequestBody byte[] file) {
-        var mapped = choices.read(TrackingFile.LAYOUT, SpreadsheetReader.read(file), choice);
-        var rows = TrackingFile.parcels(mapped, carrier == null ? "" : carrier.strip());
+        var mapped = choices.read(TrackingFile.LAYOUT, choices.open(file, choice), choice);
+        var rows = TrackingFile.parcels(mapped, carrier == null ? "" : carrier.strip(), today());
         choices.save(mapped);
         var orderIdsByKey =
                 list.findIdsByIdOrNumber(
@@ -204,8 +212,7 @@ class ShipmentImportController {
             return null;
         }
         var zone = settings.get().law().zone();
-        var today = LocalDate.ofInstant(clock.instant(), zone);
-        var days = dated.stream().flatMap(it -> it.deliveryDay(today).stream()).toList();
+        var days = dated.stream().flatMap(it -> Stream.ofNullable(it.deliveryDay())).toList();
         if (days.size() < dated.size()) {
             return DeliveryResult.INVALID_DAY;
         }

@@ -1,6 +1,7 @@
 package com.winemall.order.fulfilment;
 
 import com.winemall.settings.language.Messages;
+import com.winemall.spreadsheets.FileValues;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
@@ -9,9 +10,10 @@ import com.winemall.starter.web.ProblemException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Reads order, tracking number, carrier and day of delivery from a carrier's file or from our
 /// packing list. Each tracking number is a parcel, and a cell may have several.
@@ -24,48 +26,22 @@ final class TrackingFile {
     private static final String CARRIER = "carrier";
     private static final String DELIVERED_ON = "deliveredOn";
 
-    /// Carriers have order numbers of their own, so the titles for the shop's number come first.
-    /// The German titles are those of DHL's business portal, and the French ones those of
-    /// Colissimo's ColiShip. `상품주문번호` is the title in Naver's Smart Store and in the templates made
-    /// from it.
     static final ImportLayout LAYOUT =
             ImportLayout.of(
                             "shipments",
                             ImportField.required(
                                     ORDER,
-                                    titles(
-                                            """
-                                            Full order ID, 전체 주문 ID, 고객주문번호, 쇼핑몰주문번호, 주문번호, 상품주문번호,
-                                            Order number, Order no, Order ID,
-                                            Sendungsreferenz, Kundenreferenz, Referenznummer, Bestellnummer, Referenz,
-                                            Shipment reference, Shipper reference, Shipper's reference, Customer reference,
-                                            ReferenceExpedition, Référence de l'expédition, Référence expéditeur, Référence commande,
-                                            Référence de commande, Numéro de commande, N° de commande, Reference, Commande, id\
-                                            """,
-                                            "ORDER_ID",
-                                            "ORDER_NUMBER")),
+                                    packingListTexts("heading.ORDER_ID", "heading.ORDER_NUMBER")),
                             ImportField.required(
-                                    TRACKING_NUMBER,
-                                    titles(
-                                            """
-                                            운송장번호, 송장번호, 등기번호, 운송장, Tracking no, Tracking,
-                                            Sendungsnummer, Paketnummer, Waybill number, Waybill, Air waybill, AWB, Shipment number,
-                                            NumeroColis, Numéro de colis, Numéro du colis, N° de colis, N° colis, Numéro de suivi\
-                                            """,
-                                            "TRACKING_NUMBER")),
-                            ImportField.optional(
-                                    CARRIER,
-                                    titles(
-                                            "택배사, 택배사명, Transporteur, Versanddienstleister",
-                                            "CARRIER")),
-                            ImportField.optional(
-                                    DELIVERED_ON,
-                                    titles(
-                                            """
-                                            Delivered on, Date delivered, Actual delivery date, 배송완료일, 배송완료일시, 배달완료일,
-                                            Zustelldatum, Zugestellt am, Livré le, Date de livraison effective\
-                                            """)))
-                    .askingAboutCancelledRows();
+                                    TRACKING_NUMBER, packingListTexts("heading.TRACKING_NUMBER")),
+                            ImportField.optional(CARRIER, packingListTexts("heading.CARRIER")),
+                            ImportField.optional(DELIVERED_ON)
+                                    .withContent(ImportField.Content.DATE))
+                    .askingAboutCancelledRows()
+                    .withOwnExport(
+                            new ImportLayout.OwnExport(
+                                    Set.of(packingListTexts("heading.ORDER_ID")),
+                                    Set.of(packingListTexts("sheet.lines"))));
 
     /// A valid tracking number. It does not match `6.81235E+11`, which is what Excel turns a long
     /// number into.
@@ -73,42 +49,65 @@ final class TrackingFile {
 
     private TrackingFile() {}
 
-    /// @param headings the headings of the shop's packing list, which can be imported in any
-    ///   language
-    private static String[] titles(String list, String... headings) {
+    /// The shop's packing list can be imported in any language.
+    private static String[] packingListTexts(String... keys) {
         var texts = Messages.named("workbooks");
-        var packingListHeadings =
-                Stream.of(headings)
-                        .flatMap(it ->
-                                texts.inAllLanguages("heading." + it).byCode().values().stream());
-        return Stream.concat(Stream.of(list.split(",", -1)), packingListHeadings)
+        return Stream.of(keys)
+                .flatMap(it -> texts.inAllLanguages(it).byCode().values().stream())
+                .distinct()
                 .toArray(String[]::new);
     }
 
     /// @param carrier the default carrier for rows without one; may be empty
     /// @throws ProblemException `INVALID_REQUEST` if there are too many rows
-    static List<Row> parcels(MappedFile file, String carrier) {
+    static List<Row> parcels(MappedFile file, String carrier, LocalDate today) {
+        var dates = datesOf(file, today);
         var parcels =
-                file.rows().stream()
-                        .flatMap(row ->
-                                TrackingNumbers.split(row.get(TRACKING_NUMBER)).stream()
-                                        .map(number ->
-                                                new Row(
-                                                        row.number(),
-                                                        row.get(ORDER),
-                                                        withoutSeparators(number),
-                                                        row.get(CARRIER).isEmpty()
-                                                                ? carrier
-                                                                : row.get(CARRIER),
-                                                        row.get(DELIVERED_ON))))
-                        // Rows with neither an order nor a number, such as a row of totals, are
-                        // skipped.
-                        .filter(row -> !row.order().isEmpty() || !row.trackingNumber().isEmpty())
-                        .toList();
+                file.rows().stream().flatMap(it -> parcels(it, carrier, dates, today)).toList();
         if (parcels.size() > ROWS_MAX) {
             throw ProblemException.invalid("body", "must have at most " + ROWS_MAX + " rows");
         }
         return parcels;
+    }
+
+    /// Shows the first parcels for a preview.
+    static List<FileValues> values(MappedFile file, LocalDate today) {
+        var dates = datesOf(file, today);
+        return file.firstRows().stream()
+                .flatMap(cells -> parcels(cells, "", dates, today).map(it -> values(cells, it)))
+                .limit(FileValues.ROWS_MAX)
+                .toList();
+    }
+
+    private static FileValues values(MappedFile.Row cells, Row parcel) {
+        return FileValues.of(cells)
+                .with(ORDER, parcel.order())
+                .with(TRACKING_NUMBER, parcel.hasDamagedNumber() ? null : parcel.trackingNumber())
+                .with(CARRIER, parcel.carrier())
+                .with(DELIVERED_ON, parcel.deliveryDay())
+                .build();
+    }
+
+    private static DateReader datesOf(MappedFile file, LocalDate today) {
+        return DateReader.ofColumn(
+                file.rows().stream().map(it -> it.get(DELIVERED_ON)).distinct().toList(), today);
+    }
+
+    /// A row with neither an order nor a number, such as a row of totals, has no parcel.
+    private static Stream<Row> parcels(
+            MappedFile.Row row, String carrier, DateReader dates, LocalDate today) {
+        var deliveredOn = row.get(DELIVERED_ON);
+        var day = dates.latestDay(deliveredOn, today).orElse(null);
+        return TrackingNumbers.split(row.get(TRACKING_NUMBER)).stream()
+                .map(number ->
+                        new Row(
+                                row.number(),
+                                row.get(ORDER),
+                                withoutSeparators(number),
+                                row.get(CARRIER).isEmpty() ? carrier : row.get(CARRIER),
+                                deliveredOn,
+                                day))
+                .filter(it -> !it.order().isEmpty() || !it.trackingNumber().isEmpty());
     }
 
     /// Removes the separators from a number. Files print `6812-3456-7890`, while a scanner reads
@@ -120,14 +119,15 @@ final class TrackingFile {
     /// @param number the row's number, as a spreadsheet shows it
     /// @param order the order ID or number, as it appears in the file
     /// @param deliveredOn the day of delivery, as it appears in the file; may be empty
+    /// @param deliveryDay null if the cell has no day up to today. If its column leaves open what
+    ///   `03/04/2027` means, the later day counts, which is in the customer's favour
     record Row(
-            int number, String order, String trackingNumber, String carrier, String deliveredOn) {
-
-        /// Returns the day of delivery, or empty if the cell has no day up to today. Of the two
-        /// readings of `03/04/2027`, the later one counts, which is in the customer's favour.
-        Optional<LocalDate> deliveryDay(LocalDate today) {
-            return DateReader.ANY_ORDER.latestDay(deliveredOn, today);
-        }
+            int number,
+            String order,
+            String trackingNumber,
+            String carrier,
+            String deliveredOn,
+            @Nullable LocalDate deliveryDay) {
 
         /// The id, or its last eight characters.
         String orderKey() {

@@ -180,6 +180,55 @@ class ShipmentImportIT {
         assertThat(numbersOf(second)).containsExactly("7302");
     }
 
+    @Test
+    void a_choice_for_a_file_without_titles_is_proposed_but_never_applied_unseen() {
+        var first = shop.paid();
+        var second = shop.paid();
+        var next = ("JD7402;Kim;;x;" + second.number()).getBytes(KOREAN);
+        upload(
+                ("JD7401;Lee;;x;" + first.number()).getBytes(KOREAN),
+                "CJ&columns=order:5,trackingNumber:1");
+
+        var preview = send("/columns", "application/octet-stream", next).expect(200);
+
+        assertThat(numbersOf(first)).containsExactly("JD7401");
+        assertThat(preview.at("remembered").asBoolean()).isTrue();
+        assertThat(preview.at("/values/0/values").findValuesAsString("text"))
+                .containsExactly(second.number(), "JD7402", "", "");
+        send("?carrier=CJ", "application/octet-stream", next).expect(400);
+    }
+
+    @Test
+    void a_charset_is_taken_from_the_parameter_or_else_from_the_content_type() {
+        var file =
+                "order,trackingNumber,carrier\nA,1,Cœur €".getBytes(Charset.forName("ISO-8859-15"));
+
+        var declared = send("/columns", "application/octet-stream; charset=ISO-8859-15", file);
+        var chosen =
+                send("/columns?charset=latin9", "application/octet-stream; charset=UTF-8", file);
+
+        assertThat(List.of(declared, chosen))
+                .allSatisfy(it -> {
+                    assertThat(it.text("charset")).isEqualTo("ISO-8859-15");
+                    assertThat(it.text("/values/0/values/2/text")).isEqualTo("Cœur €");
+                });
+    }
+
+    @Test
+    void an_empty_file_is_called_empty() {
+        assertThat(
+                        send("?carrier=CJ", "application/octet-stream", new byte[0])
+                                .expect(400)
+                                .text("fileError"))
+                .isEqualTo("EMPTY");
+    }
+
+    private TestResponse send(String pathEnd, String type, byte[] file) {
+        return shop.admin
+                .with("Content-Type", type)
+                .send("POST", "/api/shipments/imports" + pathEnd, file);
+    }
+
     private String resultOf(OrderId order, String carrier, String... numbers) {
         var rows = Stream.of(numbers).map(it -> order + "," + it).collect(Collectors.joining("\n"));
         return upload(("Order,Tracking number\n" + rows).getBytes(KOREAN), carrier)

@@ -7,19 +7,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.winemall.order.fulfilment.TrackingFile.Row;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnMapping;
+import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.ProblemException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.poi.ss.usermodel.WorkbookFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TrackingFileTest {
+
+    private static final LocalDate TODAY = LocalDate.of(2027, 6, 10);
 
     @ParameterizedTest
     @CsvSource(
@@ -40,8 +48,8 @@ class TrackingFileTest {
 
         assertThat(read(text.getBytes(Charset.forName(encoding)), "CJ"))
                 .containsExactly(
-                        new Row(4, "7F50 D1A6", "681234567890", "CJ", ""),
-                        new Row(5, "7f50d1a7", "012345678901", "CJ", ""));
+                        new Row(4, "7F50 D1A6", "681234567890", "CJ", "", null),
+                        new Row(5, "7f50d1a7", "012345678901", "CJ", "", null));
     }
 
     @ParameterizedTest
@@ -69,8 +77,8 @@ class TrackingFileTest {
 
         assertThat(rows)
                 .containsExactly(
-                        new Row(3, "7F50 D1A6", "681234567890", "한진택배", ""),
-                        new Row(4, "12345678", "9.400100E+21", "CJ", ""));
+                        new Row(3, "7F50 D1A6", "681234567890", "한진택배", "", null),
+                        new Row(4, "12345678", "9.400100E+21", "CJ", "", null));
         assertThat(rows).map(Row::hasDamagedNumber).containsExactly(false, true);
     }
 
@@ -96,14 +104,14 @@ class TrackingFileTest {
                         .getBytes(Charset.forName("windows-1252"));
 
         assertThat(read(file, "DHL"))
-                .containsExactly(new Row(2, "7F50 D1A6", "6A12345678901", "DHL", ""));
+                .containsExactly(new Row(2, "7F50 D1A6", "6A12345678901", "DHL", "", null));
     }
 
     @Test
     void the_titles_of_smart_store_are_known() {
         var file = "상품주문번호,배송방법,택배사,송장번호\n7F50 D1A6,택배,한진택배,1".getBytes(UTF_8);
 
-        assertThat(read(file, "")).containsExactly(new Row(2, "7F50 D1A6", "1", "한진택배", ""));
+        assertThat(read(file, "")).containsExactly(new Row(2, "7F50 D1A6", "1", "한진택배", "", null));
     }
 
     @Test
@@ -122,15 +130,58 @@ class TrackingFileTest {
         assertThatThrownBy(() -> read(file, "CJ")).isInstanceOf(ProblemException.class);
         var mapped =
                 ColumnMapping.read(TrackingFile.LAYOUT, SpreadsheetReader.read(file), withoutVoid);
-        assertThat(TrackingFile.parcels(mapped, "CJ"))
+        assertThat(TrackingFile.parcels(mapped, "CJ", TODAY))
                 .extracting(Row::trackingNumber)
                 .containsExactly("2");
+    }
+
+    static Stream<String> fields() {
+        return TrackingFile.LAYOUT.fields().stream().map(ImportField::name);
+    }
+
+    @ParameterizedTest
+    @MethodSource("fields")
+    void changing_the_cell_of_a_field_changes_the_parcel(String field) {
+        var file = "order,trackingNumber,carrier,deliveredOn\n7F50D1A6,111,DHL,2027-03-04";
+        var changed =
+                Map.of(
+                        "order", file.replace("7F50D1A6", "7F50D1A7"),
+                        "trackingNumber", file.replace("111", "112"),
+                        "carrier", file.replace("DHL", "UPS"),
+                        "deliveredOn", file.replace("03-04", "03-05"));
+
+        assertThat(changed).containsKey(field);
+        assertThat(parcelIn(changed.get(field))).isNotEqualTo(parcelIn(file));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ORDER NUMBER\tTRACKING\tDELIVERED ON\n7F50 D1A6\t111\t4 MAR 2027",
+                "Zendingen\n\nOrdernummer|Zendingnummer|Bezorgd op\n||\n7f50-d1a6|111|46450",
+                "Referenz;Paketnummer;Zugestellt am\nREFERENZ;PAKETNUMMER;ZUGESTELLT AM\n7f50d1a6;111;04.03.2027 9:30"
+            })
+    void a_parcel_is_the_same_however_it_is_written(String file) {
+        assertThat(parcelIn(file)).isEqualTo("7f50d1a6 111 CJ 2027-03-04");
+    }
+
+    private static String parcelIn(String file) {
+        return read(file.getBytes(UTF_8), "CJ").stream()
+                .map(it ->
+                        "%s %s %s %s"
+                                .formatted(
+                                        it.orderKey(),
+                                        it.trackingNumber(),
+                                        it.carrier(),
+                                        it.deliveryDay()))
+                .collect(Collectors.joining("; "));
     }
 
     private static List<Row> read(byte[] file, String carrier) {
         return TrackingFile.parcels(
                 ColumnMapping.read(
                         TrackingFile.LAYOUT, SpreadsheetReader.read(file), ColumnChoice.NONE),
-                carrier);
+                carrier,
+                TODAY);
     }
 }

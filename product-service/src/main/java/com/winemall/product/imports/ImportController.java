@@ -1,13 +1,11 @@
 package com.winemall.product.imports;
 
 import com.winemall.product.ProductProblem;
-import com.winemall.product.imports.columns.WineListLayout;
 import com.winemall.product.imports.columns.WineListReader;
 import com.winemall.product.imports.plan.ImportPreview;
 import com.winemall.product.imports.sheet.ImportOptions;
 import com.winemall.product.imports.sheet.RemarkedRow;
 import com.winemall.spreadsheets.ColumnChoice;
-import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.spreadsheets.FilePreview;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -52,7 +50,6 @@ class ImportController {
 
     private final ImportedWineRepository imported;
     private final WineListReader lists;
-    private final ColumnChoiceService choices;
     private final ImportProductsHandler importing;
     private final BackgroundImportJob jobs;
     private final IdempotencyService idempotency;
@@ -60,13 +57,11 @@ class ImportController {
     ImportController(
             ImportedWineRepository imported,
             WineListReader lists,
-            ColumnChoiceService choices,
             ImportProductsHandler importing,
             BackgroundImportJob jobs,
             IdempotencyService idempotency) {
         this.imported = imported;
         this.lists = lists;
-        this.choices = choices;
         this.importing = importing;
         this.jobs = jobs;
         this.idempotency = idempotency;
@@ -76,14 +71,14 @@ class ImportController {
             summary = "Preview a product file's columns",
             description =
                     """
-                    Returns the detected column mapping and all importable fields, without importing
-                    anything.
+                    Returns the column mapping, all importable fields and the first rows' values,
+                    without importing anything.
                     """)
     @RolesAllowed("ADMIN")
     @HeavyWork(Workload.IMPORT)
     @PostMapping(path = "/columns", consumes = FILE)
     FilePreview columns(ColumnChoice choice, @RequestBody byte[] file) {
-        return choices.preview(WineListLayout.LAYOUT, WineListReader.sheet(file), choice);
+        return lists.preview(file, choice);
     }
 
     /// @param answers the answers to import questions, as `id:value,id:value`
@@ -358,14 +353,7 @@ class ImportController {
     private static void requireKnownParameters(HttpServletRequest request) {
         var options = Stream.of(ImportOptions.class.getRecordComponents()).map(it -> it.getName());
         var others =
-                Stream.of(
-                        "titleRow",
-                        "columns",
-                        "skipRows",
-                        "answers",
-                        "asDrafts",
-                        "fileName",
-                        "guided");
+                Stream.of(ColumnChoice.parametersAnd("answers", "asDrafts", "fileName", "guided"));
         KnownParameters.require(request, Stream.concat(others, options).toArray(String[]::new));
     }
 

@@ -3,6 +3,8 @@ package com.winemall.product.imports;
 import com.winemall.product.imports.columns.WineListReader;
 import com.winemall.product.imports.plan.ImportResult;
 import com.winemall.product.imports.sheet.ProductSheet;
+import com.winemall.spreadsheets.CellSeparator;
+import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.export.CsvWriter;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -14,12 +16,14 @@ import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.input.KnownParameters;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -102,10 +106,23 @@ class ProductFileController {
             Caller caller,
             HttpServletRequest request,
             @RequestParam(defaultValue = "false") boolean dryRun,
+            @Parameter(description = ColumnChoice.SHEETS) @RequestParam(required = false)
+                    @Nullable String sheets,
+            @Parameter(description = ColumnChoice.CHARSET) @RequestParam(required = false)
+                    @Nullable String charset,
+            @Parameter(description = ColumnChoice.SEPARATOR) @RequestParam(required = false)
+                    @Nullable CellSeparator separator,
             @RequestBody byte[] file) {
         // Unknown parameters are rejected, because a misspelt dryRun would really import the file.
-        KnownParameters.require(request, "dryRun");
-        var list = lists.byTitles(file);
+        KnownParameters.require(request, "dryRun", "sheets", "charset", "separator");
+        var format =
+                ColumnChoice.NONE
+                        .with()
+                        .sheets(sheets)
+                        .charset(charset)
+                        .separator(separator)
+                        .build();
+        var list = lists.byTitles(file, format);
         return dryRun
                 ? ResponseEntity.ok(importing.dryRun(list))
                 : idempotency.once(

@@ -22,44 +22,13 @@ final class StockFile {
     static final ImportLayout LAYOUT =
             ImportLayout.of(
                             "stock",
-                            ImportField.optional(
-                                    "sku",
-                                    "Variant SKU",
-                                    "Item number",
-                                    "Item code",
-                                    "Product code",
-                                    "상품코드",
-                                    "품목코드",
-                                    "Code article",
-                                    "Artikelnummer"),
-                            ImportField.optional(
-                                    "barcode", "EAN", "UPC", "GTIN", "바코드", "Code-barres"),
-                            ImportField.required(
-                                    "quantity",
-                                    "Qty",
-                                    "Count",
-                                    "Counted",
-                                    "Difference",
-                                    "Sold",
-                                    "On hand",
-                                    "Stock",
-                                    "수량",
-                                    "판매수량",
-                                    "실사수량",
-                                    "재고수량",
-                                    "현재고",
-                                    "재고",
-                                    "Quantité",
-                                    "Bestand"),
-                            ImportField.optional(
-                                    "receipt",
-                                    "Receipt number",
-                                    "Transaction ID",
-                                    "영수증번호",
-                                    "거래번호",
-                                    "Ticket"),
-                            ImportField.optional("time", "Sold at", "Timestamp", "판매일시", "거래일시"),
-                            ImportField.optional("date", "Datum", "판매일자", "거래일자", "날짜"))
+                            ImportField.optional("sku"),
+                            ImportField.optional("barcode"),
+                            ImportField.required("quantity")
+                                    .withContent(ImportField.Content.QUANTITY),
+                            ImportField.optional("receipt"),
+                            ImportField.optional("time").withContent(ImportField.Content.DATE),
+                            ImportField.optional("date").withContent(ImportField.Content.DATE))
                     .askingAboutCancelledRows();
 
     static final int REFERENCE_MAX = 100;

@@ -6,7 +6,6 @@ import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.spreadsheets.FilePreview;
 import com.winemall.spreadsheets.MappedFile;
-import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.heavy.HeavyWork;
@@ -104,12 +103,19 @@ class StockUpdateController {
 
     @Operation(
             summary = "Preview a stock file's columns",
-            description = "Returns the detected column mapping, without importing anything.")
+            description =
+                    "Returns the column mapping and the first rows' values, without importing anything.")
     @RolesAllowed("CELLAR")
     @HeavyWork(Workload.IMPORT)
     @PostMapping(path = "/files/columns", consumes = FILE)
     FilePreview columns(ColumnChoice choice, @RequestBody byte[] file) {
-        return choices.preview(StockFile.LAYOUT, SpreadsheetReader.read(file), choice);
+        var region = settings.get().region();
+        var now = clock.instant().atZone(region.zone());
+        return choices.preview(
+                StockFile.LAYOUT,
+                choices.open(file, choice),
+                choice,
+                mapped -> StockFileValues.of(mapped, now, region.country()));
     }
 
     /// @param kind the meaning of the quantities: units sold (`SALES`), signed adjustments
@@ -142,15 +148,7 @@ class StockUpdateController {
             @RequestParam(defaultValue = "false") boolean preview,
             @RequestBody byte[] file) {
         KnownParameters.require(
-                request,
-                "titleRow",
-                "columns",
-                "skipRows",
-                "kind",
-                "at",
-                "day",
-                "reference",
-                "preview");
+                request, ColumnChoice.parametersAnd("kind", "at", "day", "reference", "preview"));
         var meaning =
                 switch (kind) {
                     case SALES, DIFFERENCES -> UpdateKind.DIFFERENCES;
@@ -158,7 +156,7 @@ class StockUpdateController {
                     case COUNT -> UpdateKind.COUNT;
                 };
         var time = timeOf(meaning, at);
-        var mapped = choices.read(StockFile.LAYOUT, SpreadsheetReader.read(file), choice);
+        var mapped = choices.read(StockFile.LAYOUT, choices.open(file, choice), choice);
         if (!mapped.has("sku") && !mapped.has("barcode")) {
             throw ProblemException.invalid("columns", "must include the sku or the barcode");
         }

@@ -53,7 +53,7 @@ class StockFileTest {
 
     @ParameterizedTest
     @CsvSource({
-        "2027-01-04 14:15, 1.000, QUANTITY, 1.000",
+        "2027-01-04 14:15, 1.5, QUANTITY, 1.5",
         "14:15, 1, TIME, 14:15",
         "2027-01-04, 1, TIME, 2027-01-04",
         "12/11/2026 14:15, 1, AMBIGUOUS_DATE, 12/11/2026 14:15"

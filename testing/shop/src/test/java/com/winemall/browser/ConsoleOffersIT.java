@@ -120,7 +120,9 @@ class ConsoleOffersIT extends ConsoleTest {
                                 emails.get(0),
                                 emails.get(1));
         page.getByLabel("Or upload a file").setInputFiles(csv(file));
-        assertThat(page.locator(".file-import").getByLabel(titleOf(wines.get(1)))).hasValue("3");
+        assertThat(page.getByLabel("C: " + titleOf(wines.get(1)))).hasValue("quantity2");
+        assertThat(page.locator(".file-values td"))
+                .hasText(new String[] {"2", emails.get(0), "4", "0", "3", emails.get(1), "2", "5"});
         button("Use this list").click();
         button("Save and send offers").click();
 

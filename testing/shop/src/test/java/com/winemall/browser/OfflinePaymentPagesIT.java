@@ -349,6 +349,9 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         openAs("SUPPORT", "/console/bank-statements");
 
         choose("statement.xml", statement.camt());
+        assertThat(page.locator(".file-values tr").last()).containsText("-3000KRWChoi Minjun");
+        saveScreenshot("import-camt");
+        button("Match orders").click();
         assertThat(page.getByText("The file has 5 new transfers.")).isVisible();
         assertThat(row("Choi Minjun")).containsText("The bank reversed a transfer.");
         assertThat(row("Lee Doyun")).containsText("Underpaid by 50,000 won");
@@ -412,6 +415,9 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         page.getByLabel("“Af”").selectOption("Money paid out");
         page.getByLabel("“settled”").selectOption("Booked transaction");
         page.getByLabel("“processing”").selectOption("Pending");
+        assertThat(page.locator(".file-values td:nth-child(3)"))
+                .hasText(new String[] {"450000", "70000 (not used)", "-90000"});
+        saveScreenshot("import-statement");
         button("Match orders").click();
         assertThat(page.getByText("1 new transfer. 1 transfer is not booked yet")).isVisible();
         button("Record 1 transfer (450,000 won)").click();
@@ -452,12 +458,14 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         openAs("SUPPORT", "/console/bank-statements");
 
         choose("debit.xml", statement);
+        button("Match orders").click();
         assertThat(page.getByText("1 order is on hold")).isVisible();
         assertThat(debit).containsText("This debit names an order");
         debit.getByText("Dismiss", new Locator.GetByTextOptions().setExact(true)).click();
         assertThat(page.getByText("1 transfer dismissed.")).containsText("does not release");
 
         choose("again.xml", statement);
+        button("Match orders").click();
         assertThat(page.getByText("1 transfer was already uploaded")).isVisible();
         assertThat(debit).containsText("Dismissed by");
 

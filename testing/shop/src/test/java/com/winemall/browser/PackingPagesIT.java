@@ -447,9 +447,11 @@ class PackingPagesIT extends ConsoleTest {
         openAs("CELLAR", "/console/packing");
         action(page, "Import tracking").click();
         page.getByLabel("File (Excel or CSV)").setInputFiles(csv(file));
-        assertThat(page.getByText("Skipped columns: Note")).isVisible();
-        page.locator(".file-import").getByLabel("Tracking number").selectOption("3");
-        assertThat(page.getByText("Skipped columns: trackingNumber")).isVisible();
+        assertThat(page.getByLabel("C: Note")).hasValue("");
+        page.getByLabel("C: Note").selectOption("Tracking number");
+        assertThat(page.getByLabel("B: trackingNumber")).hasValue("");
+        assertThat(page.locator(".file-values tr").first()).containsText(number);
+        saveScreenshot("import-tracking");
         page.getByLabel("Shipped with").fill("CJ");
 
         button("Ship orders and notify").click();

@@ -16,28 +16,18 @@ import java.util.stream.Stream;
 /// Reads the delivery addresses of a customer file.
 final class AddressColumns {
 
-    /// `Address` is not among the titles, because it may mean the email address. Nor are those of a
-    /// billing address, which would fill the empty columns of a different delivery address.
     static final List<ImportField> FIELDS =
-            List.of(
-                    field("company", "Default Address Company, Firma, Société"),
-                    field(
+            Stream.of(
+                            "company",
                             "street",
-                            "Default Address Address1, Shipping address 1, Address 1, Address line 1, Street address, Straße, Strasse, Straße und Hausnummer, Anschrift, Rue, Adresse 1, 주소1, 기본주소"),
-                    field("houseNumber", "Hausnummer, Hausnr."),
-                    field(
+                            "houseNumber",
                             "line2",
-                            "Default Address Address2, Shipping address 2, Address 2, Address line 2, Adresszusatz, Complément d'adresse, Adresse 2, 주소2, 상세주소"),
-                    field(
                             "postalCode",
-                            "Default Address Zip, Shipping postcode, Postcode, Zip, Zip code, PLZ, Postleitzahl, Code postal, 우편번호"),
-                    field("town", "Default Address City, Shipping city, City, Ort, Stadt, Ville"),
-                    field(
+                            "town",
                             "country",
-                            "Default Address Country Code, Shipping country, Country code, Land, Pays, 국가"),
-                    field(
-                            "phone",
-                            "Default Address Phone, Shipping phone, Phone number, Telephone, Telefon, Téléphone, 휴대폰번호, 전화번호"));
+                            "phone")
+                    .map(ImportField::optional)
+                    .toList();
 
     private static final Set<String> NUMBER_BEFORE_STREET =
             Set.of("AU", "CA", "FR", "GB", "IE", "LU", "NZ", "US");
@@ -50,10 +40,6 @@ final class AddressColumns {
     /// @param homeCountry the country of a row that names none
     AddressColumns(String homeCountry) {
         this.homeCountry = homeCountry;
-    }
-
-    private static ImportField field(String name, String titles) {
-        return ImportField.optional(name, titles.split(", "));
     }
 
     static boolean hasAddress(MappedFile.Row row) {

@@ -29,84 +29,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the rows of a list of customers. The titles are those of the exports of Shopify, Cafe24,
-/// Mailchimp, Klaviyo, WooCommerce and MailPoet, and the usual ones of a merchant's own
-/// spreadsheet. Pure: no clock, no I/O.
+/// Reads the rows of a list of customers. Pure: no clock, no I/O.
 final class CustomerFile {
 
-    /// The date of joining is not among the titles of `consentAt`, because joining is no consent.
     private static final ImportLayout WITHOUT_ADDRESS =
             ImportLayout.of(
                     "customers",
-                    ImportField.required(
-                                    "email",
-                                    "Email address",
-                                    "Customer email",
-                                    "이메일",
-                                    "이메일 주소",
-                                    "e메일",
-                                    "메일")
-                            .recognisedBy(EmailAddress::isValid),
-                    ImportField.optional(
-                            "name",
-                            "Full name",
-                            "Customer name",
-                            "First name",
-                            "Given name",
-                            "FNAME",
-                            "이름",
-                            "성명",
-                            "회원명",
-                            "고객명"),
-                    ImportField.optional("lastName", "Surname", "Family name", "LNAME", "성"),
-                    ImportField.optional("language", "Locale", "언어"),
-                    ImportField.optional("groups", "Group", "Tags", "그룹", "태그", "회원등급", "회원그룹"),
-                    ImportField.optional("note", "Notes", "Memo", "메모", "회원메모", "비고"),
-                    ImportField.optional(
-                            "consent",
-                            "Email Marketing Consent",
-                            "Accepts Email Marketing",
-                            "Accepts Marketing",
-                            "Email marketing status",
-                            "Newsletter",
-                            "e메일 수신여부",
-                            "이메일 수신여부",
-                            "이메일 수신 동의",
-                            "메일 수신여부",
-                            "광고 수신 동의",
-                            "Subscribed",
-                            "Subscription status",
-                            "Email status",
-                            "Global status",
-                            "List status",
-                            "Status",
-                            "구독 상태"),
-                    ImportField.optional(
-                            "consentAt",
-                            "OPTIN_TIME",
-                            "CONFIRM_TIME",
-                            "Consent date",
-                            "Opt-in date",
-                            "Confirmation time",
-                            "Email Marketing Consent Timestamp",
-                            "Email marketing consent updated at",
-                            "e메일 최근 수신 동의 일자",
-                            "이메일 수신 동의 일시",
-                            "이메일 수신 동의일",
-                            "수신 동의 일시",
-                            "수신 동의 일자",
-                            "수신 동의일"),
-                    ImportField.optional(
-                            "unsubscribedAt",
-                            "UNSUB_TIME",
-                            "CLEAN_TIME",
-                            "Unsubscribed",
-                            "Unsubscribe date",
-                            "Opt-out date",
-                            "Email Suppressions",
-                            "Suppression reason",
-                            "수신거부 일시",
-                            "수신거부일"));
+                    ImportField.required("email").recognisedBy(EmailAddress::isValid),
+                    ImportField.optional("name"),
+                    ImportField.optional("lastName"),
+                    ImportField.optional("language"),
+                    ImportField.optional("groups"),
+                    ImportField.optional("note"),
+                    ImportField.optional("consent"),
+                    ImportField.optional("consentAt").withContent(ImportField.Content.DATE),
+                    ImportField.optional("unsubscribedAt").withContent(ImportField.Content.DATE));
 
     static final ImportLayout LAYOUT =
             WITHOUT_ADDRESS.withFields(

@@ -6,7 +6,6 @@ import com.winemall.settings.language.Languages;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.spreadsheets.FilePreview;
-import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
@@ -62,7 +61,8 @@ class CustomerImportController {
             summary = "Preview a customer file's columns",
             description =
                     """
-                    Returns the detected column mapping, without importing anything. The fields are
+                    Returns the column mapping and the first rows' values, without importing
+                    anything. The fields are
                     `email`, which is required, `name`, `lastName`, `language`, `groups`, `note`,
                     `consent`, `consentAt` and `unsubscribedAt`, and for the delivery address
                     `company`, `street`, `houseNumber`, `line2`, `postalCode`, `town`, `country` and
@@ -72,7 +72,11 @@ class CustomerImportController {
     @HeavyWork(Workload.IMPORT)
     @PostMapping(path = "/columns", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
     FilePreview customerColumns(ColumnChoice choice, @RequestBody byte[] file) {
-        return choices.preview(CustomerFile.LAYOUT, SpreadsheetReader.read(file), choice);
+        return choices.preview(
+                CustomerFile.LAYOUT,
+                choices.open(file, choice),
+                choice,
+                mapped -> CustomerValues.of(mapped, reader(null, new ImportReport()).read(mapped)));
     }
 
     /// Importing the same file again changes nothing.
@@ -127,16 +131,9 @@ class CustomerImportController {
         var options =
                 new ImportCustomersHandler.Options(groupName(group), language(locale), dryRun);
         var statement = statement(consentsGivenWhere, consentsGivenUntil, caller);
-        var mapped = choices.read(CustomerFile.LAYOUT, SpreadsheetReader.read(file), choice);
+        var mapped = choices.read(CustomerFile.LAYOUT, choices.open(file, choice), choice);
         var report = new ImportReport();
-        var rows =
-                new CustomerFile(
-                                settings.get().zone(),
-                                settings.get().region().country(),
-                                clock.instant(),
-                                statement,
-                                report)
-                        .read(mapped);
+        var rows = reader(statement, report).read(mapped);
         if (rows.stream().flatMap(row -> row.groups().stream()).distinct().count()
                 > GROUPS_PER_FILE_MAX) {
             throw new ProblemException(
@@ -154,6 +151,12 @@ class CustomerImportController {
                     .log("customers imported");
         }
         return report.summary();
+    }
+
+    private CustomerFile reader(@Nullable ConsentStatement statement, ImportReport report) {
+        var shop = settings.get();
+        return new CustomerFile(
+                shop.zone(), shop.region().country(), clock.instant(), statement, report);
     }
 
     private @Nullable ConsentStatement statement(

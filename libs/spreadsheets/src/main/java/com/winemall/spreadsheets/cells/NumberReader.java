@@ -6,6 +6,7 @@ import java.text.DecimalFormatSymbols;
 import java.text.Normalizer;
 import java.text.ParsePosition;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +24,7 @@ public final class NumberReader {
 
     private static final Pattern FIRST_GROUP = Pattern.compile("-?[1-9]");
     private static final Pattern BLANK = Pattern.compile("(?<=\\d)[ '’](?=\\d)");
+    private static final Pattern TRAILING_MINUS = Pattern.compile("^(\\d[^-]{0,50}?) ?-$");
     private static final BigDecimal WHOLE_MAX = BigDecimal.valueOf(999_999_999);
 
     private static final Map<DecimalMark, DecimalFormat> FORMATS =
@@ -58,15 +60,40 @@ public final class NumberReader {
                 .max(Comparator.comparingInt(BigDecimal::scale));
     }
 
-    /// Reads `3` and `3.00`. Returns empty for `3.000`, which may be three or three thousand, and
+    /// Reads `3`, `3.00` and a till's `3-`. Returns empty for `3.000`, which [#dependsOnMark], and
     /// for more than nine digits.
     public static Optional<Integer> wholeNumber(String text) {
-        var numbers = readings(text).map(BigDecimal::stripTrailingZeros).distinct().toList();
-        return numbers.stream()
-                .filter(it -> numbers.size() == 1 && it.scale() <= 0)
-                .filter(it -> it.abs().compareTo(WHOLE_MAX) <= 0)
-                .map(BigDecimal::intValueExact)
-                .findFirst();
+        var numbers = quantities(text);
+        return numbers.size() == 1 ? whole(numbers.getFirst()) : Optional.empty();
+    }
+
+    public static Optional<Integer> wholeNumber(String text, DecimalMark mark) {
+        return quantity(text, mark).flatMap(NumberReader::whole);
+    }
+
+    /// Whether the quantity has another value with each mark, as `3.000` and `1,200` do.
+    public static boolean dependsOnMark(String text) {
+        return (text.contains(".") || text.contains(",")) && quantities(text).size() > 1;
+    }
+
+    /// Also reads a minus after the digits, and drops trailing zeros.
+    public static Optional<BigDecimal> quantity(String text, DecimalMark mark) {
+        return read(TRAILING_MINUS.matcher(text).replaceFirst("-$1"), mark)
+                .map(BigDecimal::stripTrailingZeros)
+                .map(it -> it.scale() < 0 ? it.setScale(0) : it);
+    }
+
+    private static List<BigDecimal> quantities(String text) {
+        return Stream.of(DecimalMark.values())
+                .flatMap(it -> quantity(text, it).stream())
+                .distinct()
+                .toList();
+    }
+
+    private static Optional<Integer> whole(BigDecimal number) {
+        return number.scale() <= 0 && number.abs().compareTo(WHOLE_MAX) <= 0
+                ? Optional.of(number.intValueExact())
+                : Optional.empty();
     }
 
     private static Stream<BigDecimal> readings(String text) {

@@ -14,13 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Reads the times of day of all imports: `14:05`, `14:05:30.250`, `2:05 PM` and `오후 2:05`.
+/// Reads the times of day of all imports: `14:05`, `14h05`, `14:05:30.250`, `2:05 PM` and `오후
+/// 2:05`.
 public final class TimeReader {
 
     /// Only finds a time among other text.
     private static final Pattern TIME =
             Pattern.compile(
-                    "(?i)(오[전후] ?)?(?<!\\d)\\d\\d?:\\d\\d(:\\d\\d(\\.\\d+)?)?(\\h?[AP]M\\b)?");
+                    "(?i)(오[전후] ?)?(?<!\\d)\\d\\d?[:h]\\d\\d(:\\d\\d(\\.\\d+)?)?(\\h?[AP]M\\b)?");
 
     private static final DateTimeFormatter AFTER_HOUR =
             new DateTimeFormatterBuilder()
@@ -82,7 +83,8 @@ public final class TimeReader {
         }
     }
 
-    private static LocalTime parse(String time) {
+    private static LocalTime parse(String written) {
+        var time = written.replaceFirst("[hH]", ":");
         boolean has12Hours = time.chars().anyMatch(Character::isLetter);
         return LocalTime.parse(time.replaceAll("\\h", ""), has12Hours ? OF_12_HOURS : OF_24_HOURS);
     }

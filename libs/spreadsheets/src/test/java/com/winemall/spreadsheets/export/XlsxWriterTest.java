@@ -66,7 +66,7 @@ class XlsxWriterTest {
 
     @Test
     void cells_have_the_types_of_their_values() throws IOException {
-        assertThat(SpreadsheetReader.read(workbook()).getLast().cells())
+        assertThat(SpreadsheetReader.read(workbook()).rows().getLast().cells())
                 .containsExactly("04524", "2026-03-01 09:30:00", "2026-03-01", "22.9", "3");
     }
 

@@ -1,5 +1,7 @@
 package com.winemall.order.banktransfers.files;
 
+import com.winemall.spreadsheets.MappedFile;
+import com.winemall.spreadsheets.cells.DecimalMark;
 import com.winemall.spreadsheets.cells.NumberReader;
 import java.text.Normalizer;
 import java.util.Currency;
@@ -25,6 +27,15 @@ record SheetValues(Currency shopCurrency) {
 
     /// `S` and `H` are Soll and Haben.
     private static final Pattern SIGNED = Pattern.compile("([-+(]?)([\\d.,]+)([-+)SH]?|CR|DR)");
+
+    /// A workbook's number 1.234 has three decimals, while the same text is more than a thousand.
+    OptionalLong amount(MappedFile.Row row, String field, Currency currency) {
+        return row.isNumeric(field)
+                ? NumberReader.read(row.get(field), DecimalMark.POINT)
+                        .map(it -> BankStatement.minorUnits(it, currency))
+                        .orElse(OptionalLong.empty())
+                : amount(row.get(field), currency);
+    }
 
     /// Returns the minor units, which are 0 for the empty cell that a debit has among credits.
     OptionalLong amount(String cell, Currency currency) {

@@ -5,6 +5,7 @@ import com.winemall.spreadsheets.FileError;
 /// Why a file cannot be read as a bank statement.
 public enum StatementError implements FileError {
     UNREADABLE_DATE("has a date that cannot be read: check the choice of columns"),
+    UNREADABLE_TIME("has a time that cannot be read: choose another column for time, or none"),
     UNREADABLE_AMOUNT(
             "lacks an amount, or has an amount or a currency that cannot be read: check the choice of columns"),
     UNCONFIRMED_ROW(

@@ -5,6 +5,7 @@ import com.winemall.order.banktransfers.files.BankStatement.Item;
 import com.winemall.order.banktransfers.files.BankStatement.Kind;
 import com.winemall.order.banktransfers.files.BankStatement.UnreadableRow;
 import com.winemall.order.banktransfers.files.StatementQuestion.Meaning;
+import com.winemall.spreadsheets.FileValues;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
@@ -37,97 +38,34 @@ public final class StatementSheet {
     static final String TYPE = "type";
     static final String PAYER = "payer";
     static final String REMITTANCE = "remittance";
-    private static final String DATE = "date";
-    private static final String TIME = "time";
-    private static final String DEBIT_AMOUNT = "debit";
-    private static final String CURRENCY = "currency";
+    static final String DATE = "date";
+    static final String TIME = "time";
+    static final String DEBIT_AMOUNT = "debit";
+    static final String CURRENCY = "currency";
     private static final String MORE_REMITTANCE = "moreRemittance";
-    private static final String ACCOUNT = "account";
+    static final String ACCOUNT = "account";
 
     /// Some banks give their column of directions no title.
     private static final Pattern DIRECTION_CODE = Pattern.compile("[SHCD]|CR|DR|CRDT|DBIT");
 
-    /// The day of booking comes before the value date, because camt.053 has that day. A column of
-    /// credits comes before one of signed amounts. `계좌번호` is no title of the account, because some
-    /// banks have the payer's account under it.
     public static final ImportLayout LAYOUT =
             ImportLayout.of(
                     "bank-statements",
-                    ImportField.required(
-                            DATE,
-                            titles(
-                                    """
-                                    Booking date, Buchungstag, Buchungsdatum, Buchung, Date de comptabilisation,
-                                    Date comptabilisation, Date comptable, 거래일시, 거래일자, 거래일, Date de l'opération,
-                                    Date d'opération, Date opération, dateOp, Transaction date, Operation date, Datum, 일자, 날짜\
-                                    """)),
-                    ImportField.optional(TIME, titles("Uhrzeit, Heure, 거래시간, 거래시각, 처리시각, 시간")),
-                    ImportField.required(
-                            AMOUNT,
-                            titles(
-                                    """
-                                    Credit, Credit amount, Paid in, Money in, Crédit euros, Haben, 입금액, 입금금액,
-                                    맡기신금액, 입금, Betrag, Umsatz, Umsatz in EUR, Montant, Montant de l'opération,
-                                    Montant opération, Bedrag, Total amount, 거래금액, 금액\
-                                    """)),
-                    ImportField.optional(
-                            DEBIT_AMOUNT,
-                            titles(
-                                    """
-                                    Debit amount, Paid out, Money out, Débit euros, Soll, 출금액, 출금금액,
-                                    찾으신금액, 지급액, 지급금액, 출금\
-                                    """)),
-                    ImportField.optional(
-                                    DIRECTION,
-                                    titles(
-                                            """
-                                            Soll/Haben, S/H, Af Bij, Sens, Credit/Debit, Debit/Credit, 입출금구분,
-                                            입출구분, 입지구분\
-                                            """))
-                            .recognisedBy(DIRECTION_CODE.asMatchPredicate()),
-                    ImportField.optional(STATUS, titles("State, Statut, État, Info, 상태")),
-                    ImportField.optional(CURRENCY, titles("Währung, Waehrung, Devise, Munt, 통화")),
-                    ImportField.optional(
-                            PAYER,
-                            titles(
-                                    """
-                                    Zahlungspflichtige*r, Beguenstigter/Zahlungspflichtiger, Name Zahlungsbeteiligter,
-                                    Auftraggeber/Empfänger, Begünstigter/Auftraggeber, Auftraggeber, Nom de la contrepartie,
-                                    Contrepartie, Émetteur, Donneur d'ordre, 보낸분/받는분, 입금자명, 입금자, 의뢰인/수취인,
-                                    거래기록사항, 기록사항, 기재내용, 내용, 상대계좌예금주명, 상대계좌예금주, 거래메모,
-                                    Counterparty, Counterparty name, Partner name, Empfänger/Zahlungspflichtiger,
-                                    Naam / Omschrijving\
-                                    """)),
-                    ImportField.required(
-                            REMITTANCE,
-                            titles(
-                                    """
-                                    Verwendungszweck, 송금메모, 적요, Payment reference, Détail de l'écriture, Libellé opération,
-                                    Libellé complet opération, Libellé, Motif, Label, Description, Omschrijving,
-                                    거래내용, 메모, 비고, Reference, Vorgang/Verwendungszweck, Mededelingen, VWZ1, Buchungstext,
-                                    Details\
-                                    """)),
-                    ImportField.optional(
-                            MORE_REMITTANCE,
-                            titles(
-                                    """
-                                    Informations complémentaires, Kundenreferenz (End-to-End), Kundenreferenz,
-                                    Communication, 적요\
-                                    """)),
-                    ImportField.optional(
-                            TYPE,
-                            titles(
-                                    """
-                                    Umsatzart, Umsatztyp, Buchungstext, Vorgang, Type opération, 거래구분, 구분, 거래유형,
-                                    Transaction type\
-                                    """)),
-                    ImportField.optional(
-                            ACCOUNT,
-                            titles(
-                                    """
-                                    IBAN Auftragskonto, Auftragskonto, IBAN Auftraggeberkonto, accountNum,
-                                    Rekeningnummer\
-                                    """)));
+                    ImportField.required(DATE).withContent(ImportField.Content.DATE),
+                    ImportField.optional(TIME).withContent(ImportField.Content.DATE),
+                    ImportField.required(AMOUNT),
+                    ImportField.optional(DEBIT_AMOUNT),
+                    ImportField.optional(DIRECTION).recognisedBy(DIRECTION_CODE.asMatchPredicate()),
+                    ImportField.optional(STATUS),
+                    ImportField.optional(CURRENCY),
+                    ImportField.optional(PAYER),
+                    ImportField.required(REMITTANCE),
+                    ImportField.optional(MORE_REMITTANCE),
+                    ImportField.optional(TYPE),
+                    ImportField.optional(ACCOUNT));
+
+    /// Some banks write 14:15:30 as `141530`.
+    private static final Pattern DIGITS_OF_TIME = Pattern.compile("^(\\d\\d)(\\d\\d)\\d\\d$");
 
     private static final Pattern IBAN = Pattern.compile("[A-Z]{2}\\d{2}( ?[A-Z0-9]){11,30}");
 
@@ -149,23 +87,16 @@ public final class StatementSheet {
     /// The questions about each row that has a date, by row number and in the file's order.
     private final Map<Integer, List<StatementQuestion>> questionsByRow = new LinkedHashMap<>();
 
-    /// @param sheet the entire sheet, because some banks put the account number above the header
-    ///   row
     /// @param currency the default currency for amounts without one
     /// @param country the country that determines the order of day and month in dates
     /// @param answers the merchant's answers, by question ID
     public StatementSheet(
-            MappedFile file,
-            List<SpreadsheetReader.Row> sheet,
-            Currency currency,
-            String country,
-            Map<String, Meaning> answers) {
+            MappedFile file, Currency currency, String country, Map<String, Meaning> answers) {
         this.file = file;
         this.values = new SheetValues(currency);
         this.dates = DateReader.ofCountry(country);
         this.usualCurrency = values.currencyInTitle(file.title(AMOUNT)).orElse(currency);
-        int bodyRows = file.allRows().size() + file.skippedRows().size();
-        this.usualAccount = accountIn(sheet.subList(0, sheet.size() - bodyRows));
+        this.usualAccount = accountIn(file.heading());
         var datedRows = file.rows().stream().filter(this::hasDate).toList();
         this.showsDebits =
                 file.has(DEBIT_AMOUNT)
@@ -181,10 +112,7 @@ public final class StatementSheet {
         }
     }
 
-    private static String[] titles(String list) {
-        return list.split(",", -1);
-    }
-
+    /// Some banks put the account number above the header row.
     private static String accountIn(List<SpreadsheetReader.Row> heading) {
         var ibans =
                 heading.stream()
@@ -230,6 +158,44 @@ public final class StatementSheet {
         return statement;
     }
 
+    /// Shows the first rows for a preview, also those that [#read] would skip or reject.
+    public List<FileValues> firstValues() {
+        return file.firstRows().stream().map(this::valuesOf).toList();
+    }
+
+    private FileValues valuesOf(MappedFile.Row row) {
+        var questions = questionsByRow.getOrDefault(row.number(), List.of());
+        var meanings = meaningsOf(questions);
+        var values =
+                FileValues.of(
+                        row.number(),
+                        field ->
+                                row.get(
+                                        field.equals(AMOUNT) && row.get(AMOUNT).isEmpty()
+                                                ? DEBIT_AMOUNT
+                                                : field));
+        values.with(DATE, dates.day(row.get(DATE)).orElse(null))
+                .with(TIME, timeOf(row).orElse(null));
+        var currency = currencyOf(row).orElse(null);
+        long written = amountOf(row).orElse(0);
+        if (written == 0
+                || currency == null
+                || !hasDate(row)
+                || meanings.contains(Meaning.SKIP)
+                || meanings.contains(Meaning.PENDING)) {
+            values.with(AMOUNT, null);
+        } else if (!isDebit(written, meanings) && meanings.size() < questions.size()) {
+            values.withOpenQuestion(AMOUNT);
+        } else {
+            values.with(AMOUNT, StatementValues.amount(signed(row, written, meanings), currency));
+        }
+        return values.with(CURRENCY, currency)
+                .with(PAYER, row.get(PAYER))
+                .with(REMITTANCE, remittanceOf(row).strip())
+                .with(ACCOUNT, accountOf(row))
+                .build();
+    }
+
     private boolean hasDate(MappedFile.Row row) {
         var date = row.get(DATE);
         return !date.isEmpty()
@@ -238,7 +204,7 @@ public final class StatementSheet {
 
     private void add(
             MappedFile.Row row, List<StatementQuestion> questions, BankStatement statement) {
-        var meanings = questions.stream().flatMap(it -> Stream.ofNullable(it.answer())).toList();
+        var meanings = meaningsOf(questions);
         if (meanings.contains(Meaning.SKIP)) {
             statement.skipOtherRow();
             return;
@@ -247,10 +213,8 @@ public final class StatementSheet {
                 amountOf(row)
                         .orElseThrow(
                                 () -> StatementError.UNREADABLE_AMOUNT.problemInRow(row.number()));
-        boolean isDebit = written < 0 || meanings.contains(Meaning.DEBIT);
-        boolean isReversal =
-                meanings.contains(Meaning.REVERSAL)
-                        || RowClassifier.namesReversal(remittanceOf(row));
+        boolean isDebit = isDebit(written, meanings);
+        boolean isReversal = isReversal(row, meanings);
         if (meanings.contains(Meaning.PENDING)) {
             statement.skipPending();
         } else if (!isDebit && row.get(AMOUNT).isEmpty() && row.all(DEBIT_AMOUNT).isEmpty()) {
@@ -262,23 +226,45 @@ public final class StatementSheet {
         } else if (written == 0) {
             statement.skipDebit();
             if (!file.has(DEBIT_AMOUNT)
-                    || values.amount(row.get(DEBIT_AMOUNT), usualCurrency).isEmpty()) {
+                    || values.amount(row, DEBIT_AMOUNT, usualCurrency).isEmpty()) {
                 statement.addUnreadable(unreadable(row, StatementError.UNREADABLE_AMOUNT));
             }
         } else if (isDebit && !isReversal) {
-            addDebit(row, -Math.abs(written), statement);
+            addDebit(row, signed(row, written, meanings), statement);
         } else if (!isDebit && meanings.size() < questions.size()) {
             throw StatementError.UNCONFIRMED_ROW.problemInRow(row.number());
-        } else if (isReversal) {
-            // Where nothing shows the direction, the reversal is taken for that of a credit.
-            boolean isIncoming =
-                    !isDebit
-                            && meanings.contains(Meaning.CREDIT)
-                            && (showsDebits || file.has(DIRECTION));
-            statement.add(item(row, isIncoming ? written : -Math.abs(written), Kind.REVERSAL));
+        } else if (!row.get(TIME).isEmpty() && timeOf(row).isEmpty()) {
+            throw StatementError.UNREADABLE_TIME.problemInRow(row.number());
         } else {
-            statement.add(item(row, written, Kind.CREDIT));
+            statement.add(
+                    item(
+                            row,
+                            signed(row, written, meanings),
+                            isReversal ? Kind.REVERSAL : Kind.CREDIT));
         }
+    }
+
+    private static List<Meaning> meaningsOf(List<StatementQuestion> questions) {
+        return questions.stream().flatMap(it -> Stream.ofNullable(it.answer())).toList();
+    }
+
+    private static boolean isDebit(long written, List<Meaning> meanings) {
+        return written < 0 || meanings.contains(Meaning.DEBIT);
+    }
+
+    private static boolean isReversal(MappedFile.Row row, List<Meaning> meanings) {
+        return meanings.contains(Meaning.REVERSAL)
+                || RowClassifier.namesReversal(remittanceOf(row));
+    }
+
+    /// Where nothing shows the direction, a reversal is taken for that of a credit.
+    private long signed(MappedFile.Row row, long written, List<Meaning> meanings) {
+        boolean isIncoming =
+                !isDebit(written, meanings)
+                        && (!isReversal(row, meanings)
+                                || (meanings.contains(Meaning.CREDIT)
+                                        && (showsDebits || file.has(DIRECTION))));
+        return isIncoming ? written : -Math.abs(written);
     }
 
     private void addDebit(MappedFile.Row row, long amount, BankStatement statement) {
@@ -315,15 +301,17 @@ public final class StatementSheet {
                         row.get(PAYER),
                         remittanceOf(row),
                         null);
-        return new Item(
-                line.withReferencesIn(RowClassifier.textOf(row)),
-                kind,
-                accountNumberIn(row.get(ACCOUNT)).orElse(usualAccount));
+        return new Item(line.withReferencesIn(RowClassifier.textOf(row)), kind, accountOf(row));
+    }
+
+    private String accountOf(MappedFile.Row row) {
+        return accountNumberIn(row.get(ACCOUNT)).orElse(usualAccount);
     }
 
     /// Seconds are left out, because Excel drops them when it saves a CSV file again.
     private static Optional<LocalTime> timeOf(MappedFile.Row row) {
-        return TimeReader.find(row.get(TIME) + " " + row.get(DATE))
+        var time = DIGITS_OF_TIME.matcher(row.get(TIME)).replaceFirst("$1:$2");
+        return TimeReader.find(time + " " + row.get(DATE))
                 .map(it -> it.truncatedTo(ChronoUnit.MINUTES));
     }
 
@@ -355,12 +343,12 @@ public final class StatementSheet {
     /// counts as 0 unless it is a reversal, so that it rejects the file only if it names an order.
     private OptionalLong amountOf(MappedFile.Row row) {
         var currency = currencyOf(row).orElse(usualCurrency);
-        var debit = values.amount(row.get(DEBIT_AMOUNT), currency);
+        var debit = values.amount(row, DEBIT_AMOUNT, currency);
         if (debit.isEmpty() && RowClassifier.namesReversal(RowClassifier.textOf(row))) {
             return debit;
         }
         return debit.orElse(0) == 0
-                ? values.amount(row.get(AMOUNT), currency)
+                ? values.amount(row, AMOUNT, currency)
                 : OptionalLong.of(-Math.abs(debit.orElseThrow()));
     }
 

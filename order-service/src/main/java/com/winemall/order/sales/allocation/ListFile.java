@@ -1,19 +1,21 @@
 package com.winemall.order.sales.allocation;
 
 import com.winemall.order.sales.core.sale.Offer;
+import com.winemall.spreadsheets.FileValues;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
+import com.winemall.spreadsheets.Spreadsheet;
 import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.spreadsheets.cells.NumberReader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The list of an allocation as staff upload, paste or type it. It has a column for each wine, and
 /// its titles are optional.
@@ -32,32 +34,30 @@ final class ListFile {
     /// No field is required, because [CheckedList] names each row that lacks a value. That also
     /// covers an address with lost letters, which is not a valid one.
     private static final ImportField ADDRESS =
-            ImportField.optional(EMAIL, "Email address", "Adresse e-mail", "이메일", "이메일 주소")
-                    .recognisedBy(ListFile::isAddress);
+            ImportField.optional(EMAIL).recognisedBy(ListFile::isAddress);
 
     static final ListFile OF_ONE_WINE =
             new ListFile(
-                    "allocation",
+                    "",
                     List.of(
-                            ImportField.optional(
-                                            QUANTITY,
-                                            "Qty",
-                                            "Bottles",
-                                            "Bouteilles",
-                                            "Quantité",
-                                            "수량",
-                                            "병",
-                                            "병 수",
-                                            "배정 수량")
+                            ImportField.optional(QUANTITY)
                                     .recognisedWithoutTitlesBy(COUNT.asMatchPredicate())));
 
     private final ImportLayout layout;
     private final List<String> wines;
 
-    ListFile(String name, List<ImportField> quantities) {
+    /// @param variant empty for one wine, and otherwise a text that names the wines in their order
+    ListFile(String variant, List<ImportField> quantities) {
         var fields =
-                Stream.concat(Stream.of(ADDRESS), quantities.stream()).toArray(ImportField[]::new);
-        layout = ImportLayout.of(name, fields).checkingLostLettersByRow();
+                Stream.concat(
+                                Stream.of(ADDRESS),
+                                quantities.stream()
+                                        .map(it -> it.withContent(ImportField.Content.QUANTITY)))
+                        .toArray(ImportField[]::new);
+        layout =
+                ImportLayout.of("allocation", fields)
+                        .withVariant(variant)
+                        .checkingLostLettersByRow();
         wines = quantities.stream().map(ImportField::name).toList();
     }
 
@@ -67,7 +67,7 @@ final class ListFile {
         if (offer.items().size() == 1) {
             return OF_ONE_WINE;
         }
-        var name = new StringBuilder("allocation");
+        var variant = new StringBuilder();
         List<ImportField> quantities = new ArrayList<>();
         for (var item : offer.items()) {
             var wine = item.wine();
@@ -76,9 +76,9 @@ final class ListFile {
                             ? new String[0]
                             : wine.byLanguage().values().toArray(String[]::new);
             quantities.add(ImportField.optional(numbered(QUANTITY, quantities.size()), titles));
-            name.append('/').append(item.plan().productId());
+            variant.append('/').append(item.plan().productId());
         }
-        return new ListFile(name.toString(), quantities);
+        return new ListFile(variant.toString(), quantities);
     }
 
     /// Names the column of an item: `quantity`, `quantity2`, and so on.
@@ -92,27 +92,41 @@ final class ListFile {
         return layout;
     }
 
-    /// @param chooseColumns the function that maps a table's columns to the [#layout]
-    List<Row> rows(
-            List<SpreadsheetReader.Row> file,
-            Function<List<SpreadsheetReader.Row>, MappedFile> chooseColumns) {
-        var pasted = file.stream().filter(it -> !isTyped(it)).toList();
-        var table = chooseColumns.apply(pasted);
+    /// Returns the file without its typed rows, which have no columns.
+    static Spreadsheet table(Spreadsheet file) {
+        return file.mapRows(rows -> rows.stream().filter(it -> !isTyped(it)).toList());
+    }
+
+    /// Shows the first rows for a preview.
+    List<FileValues> values(Spreadsheet file, MappedFile table) {
+        var cells =
+                table.allRows().stream()
+                        .collect(Collectors.toMap(MappedFile.Row::number, it -> it));
+        return rows(file, table).stream()
+                .limit(FileValues.ROWS_MAX)
+                .map(it -> values(it, cells.get(it.number())))
+                .toList();
+    }
+
+    private FileValues values(Row row, MappedFile.@Nullable Row cells) {
+        var values = cells == null ? FileValues.of(row.number(), _ -> "") : FileValues.of(cells);
+        values.with(EMAIL, isAddress(row.email()) ? row.email() : null);
+        for (int i = 0; i < wines.size(); i++) {
+            values.with(wines.get(i), row.quantities().isEmpty() ? null : row.quantities().get(i));
+        }
+        return values.build();
+    }
+
+    /// @param table the file's [#table], mapped to the [#layout]
+    List<Row> rows(Spreadsheet file, MappedFile table) {
         boolean isInOrder =
                 wines.size() > 1
                         && table.fingerprint().isEmpty()
                         && wines.stream().noneMatch(table::has);
-        var skipped =
-                table.skippedRows().stream()
-                        .map(MappedFile.Row::number)
-                        .collect(Collectors.toSet());
-        var rows =
-                isInOrder
-                        ? pasted.stream()
-                                .filter(it -> !skipped.contains(it.number()))
-                                .map(this::inOrder)
-                        : table.allRows().stream().map(it -> mapped(it, table));
-        return Stream.concat(rows, file.stream().filter(ListFile::isTyped).map(this::parseTypedRow))
+        var rows = table.allRows().stream().map(it -> isInOrder ? inOrder(it) : mapped(it, table));
+        return Stream.concat(
+                        rows,
+                        file.rows().stream().filter(ListFile::isTyped).map(this::parseTypedRow))
                 .sorted(Comparator.comparingInt(Row::number))
                 .toList();
     }
@@ -123,7 +137,7 @@ final class ListFile {
     }
 
     /// Without titles, the columns of the wines follow the address, in the order of the offer.
-    private Row inOrder(SpreadsheetReader.Row row) {
+    private Row inOrder(MappedFile.Row row) {
         var address = row.cells().stream().filter(ListFile::isAddress).findFirst().orElse("");
         int first = row.cells().indexOf(address) + 1;
         int end = first + wines.size();

@@ -11,7 +11,6 @@ import com.winemall.order.shop.UserClient;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.spreadsheets.FilePreview;
-import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
@@ -143,7 +142,8 @@ class NewListController {
     /// @param id the sale ID
     @Operation(
             summary = "Preview an allocation file's columns",
-            description = "Returns the column mapping for a file without importing it.")
+            description =
+                    "Returns the column mapping and the first rows' values, without importing anything.")
     @RolesAllowed("ADMIN")
     @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 SALE_NOT_FOUND"})
     @HeavyWork(Workload.IMPORT)
@@ -151,10 +151,10 @@ class NewListController {
             path = "/columns",
             consumes = {CSV, FILE})
     FilePreview columns(@PathVariable UUID id, ColumnChoice choice, @RequestBody byte[] file) {
+        var list = ListFile.of(saleFinder.allocation(id));
+        var sheets = choices.open(file, choice);
         return choices.preview(
-                ListFile.of(saleFinder.allocation(id)).layout(),
-                SpreadsheetReader.read(file),
-                choice);
+                list.layout(), ListFile.table(sheets), choice, table -> list.values(sheets, table));
     }
 
     /// @param id the sale ID
@@ -182,13 +182,10 @@ class NewListController {
 
     private List<ListFile.Row> read(Offer offer, byte[] file, ColumnChoice choice) {
         var list = ListFile.of(offer);
-        return list.rows(
-                SpreadsheetReader.read(file),
-                table -> {
-                    var mapped = choices.read(list.layout(), table, choice);
-                    choices.save(mapped);
-                    return mapped;
-                });
+        var sheets = choices.open(file, choice);
+        var table = choices.read(list.layout(), ListFile.table(sheets), choice);
+        choices.save(table);
+        return list.rows(sheets, table);
     }
 
     private CheckedList check(List<ListFile.Row> rows, HttpServletRequest request) {

@@ -9,19 +9,27 @@ import com.winemall.contracts.order.TransferReference;
 import com.winemall.order.banktransfers.files.StatementQuestion.Meaning;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnMapping;
+import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.ProblemException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.Currency;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The titles are those of real banks, and the rows are invented.
 class StatementSheetTest {
@@ -315,7 +323,7 @@ class StatementSheetTest {
                     05/01/2027;a;five    | UNREADABLE_AMOUNT
                     05/01/2027;a;        | UNREADABLE_AMOUNT
                     05/13/2027;a;5       | UNREADABLE_DATE
-                    46392;a;5            | UNREADABLE_DATE
+                    12345;a;5            | UNREADABLE_DATE
                     """)
     void one_unreadable_credit_rejects_the_file(String row, String fault) {
         assertThatExceptionOfType(ProblemException.class)
@@ -384,6 +392,102 @@ class StatementSheetTest {
         assertThat(statement.otherRows()).isEqualTo(1);
     }
 
+    static Stream<String> fields() {
+        return StatementSheet.LAYOUT.fields().stream().map(ImportField::name);
+    }
+
+    @ParameterizedTest
+    @MethodSource("fields")
+    void changing_the_cell_of_a_field_changes_the_transfer(String field) {
+        var cells = new TreeMap<String, List<String>>();
+        cells.put("date", List.of("2027-01-05", "2027-01-06"));
+        cells.put("time", List.of("10:15", "101600"));
+        cells.put("amount", List.of("5,00", "6,00"));
+        cells.put("debit", List.of("", "7,00"));
+        cells.put("direction", List.of("Bij", "Af"));
+        cells.put("status", List.of("done", "waiting"));
+        cells.put("currency", List.of("EUR", "CHF"));
+        cells.put("payer", List.of("Kim", "Lee"));
+        cells.put("remittance", List.of("wine", "rent"));
+        cells.put("moreRemittance", List.of("red", "white"));
+        cells.put("type", List.of("transfer", "fee"));
+        cells.put("account", List.of("1234567", "7654321"));
+        Function<String, List<BankStatement.Item>> changing =
+                changed -> {
+                    var row =
+                            cells.keySet().stream()
+                                    .map(it -> cells.get(it).get(it.equals(changed) ? 1 : 0));
+                    var file =
+                            String.join(";", cells.keySet())
+                                    + "\n"
+                                    + row.collect(Collectors.joining(";"));
+                    return read(
+                                    "DE",
+                                    file,
+                                    "Bij=CREDIT",
+                                    "Af=DEBIT",
+                                    "done=BOOKED",
+                                    "waiting=PENDING",
+                                    "transfer=BOOKED",
+                                    "fee=SKIP")
+                            .allItems();
+                };
+
+        assertThat(cells).containsKey(field);
+        assertThat(changing.apply("")).hasSize(1).isNotEqualTo(changing.apply(field));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Date,Time,Description,Credit,Debit\n2027-01-05,14:15,Kim,\"1,234.50\",",
+                "Konto 1\n\nBUCHUNGSTAG;UHRZEIT;VERWENDUNGSZWECK;HABEN;SOLL\n;;;;\n05.01.2027;141530;Kim;1.234,50;",
+                "date\theure\tlibellé\tcrédit\tdébit\nDate\tHeure\tLibellé\tCrédit\tDébit\n05/01/27\t14h15\tKim\t1 234,50\t",
+                "Boekdatum|Tijd|Omschrijving|Credit|Debet\n46392|0,59375|Kim|1234,5|"
+            })
+    void a_credit_is_the_same_however_it_is_written(String file) {
+        assertThat(read("DE", file).allItems())
+                .map(BankStatement.Item::line)
+                .containsExactly(
+                        new StatementLine(
+                                LocalDate.of(2027, 1, 5),
+                                LocalTime.of(14, 15),
+                                123_450,
+                                Currency.getInstance("EUR"),
+                                "",
+                                "Kim",
+                                null));
+    }
+
+    @Test
+    void a_time_that_cannot_be_read_rejects_the_file() {
+        assertThatExceptionOfType(ProblemException.class)
+                .isThrownBy(() ->
+                        read(
+                                "DE",
+                                "Date;Time;Description;Amount\n2027-01-05;noon;Kim;5",
+                                "=CREDIT"))
+                .satisfies(it ->
+                        assertThat(it.members()).containsEntry("fileError", "UNREADABLE_TIME"));
+    }
+
+    @Test
+    void the_preview_has_signed_amounts_and_marks_the_cells_that_give_none() {
+        var file =
+                "Date;Description;Credit;Debit;Status\n5.1.27;A;;7,50;ok\n5.1.27;B;5;;new\nsoon;C;6;;ok";
+
+        assertThat(sheet("DE", file, ColumnChoice.NONE, Map.of()).firstValues())
+                .map(row ->
+                        row.values().stream()
+                                .filter(it -> List.of("date", "amount").contains(it.field()))
+                                .map(it -> it.kind() + " " + it.text())
+                                .toList())
+                .containsExactly(
+                        List.of("DAY 2027-01-05", "NUMBER -7.50"),
+                        List.of("DAY 2027-01-05", "OPEN_QUESTION 5"),
+                        List.of("UNUSED soon", "UNUSED 6"));
+    }
+
     private static void assertUnconfirmed(String file, String... answers) {
         assertThatExceptionOfType(ProblemException.class)
                 .isThrownBy(() -> read("DE", file, answers))
@@ -407,6 +511,6 @@ class StatementSheetTest {
         var rows = SpreadsheetReader.read(file.getBytes(UTF_8));
         var mapped = ColumnMapping.read(StatementSheet.LAYOUT, rows, choice);
         var currency = Currency.getInstance(country.equals("KR") ? "KRW" : "EUR");
-        return new StatementSheet(mapped, rows, currency, country, answers);
+        return new StatementSheet(mapped, currency, country, answers);
     }
 }

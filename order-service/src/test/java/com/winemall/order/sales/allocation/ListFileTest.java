@@ -12,11 +12,21 @@ import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.ProblemException;
 import java.nio.charset.Charset;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ListFileTest {
+
+    private static final ListFile OF_TWO_WINES =
+            new ListFile(
+                    "/two",
+                    List.of(
+                            ImportField.optional("quantity", "Barolo"),
+                            ImportField.optional("quantity2", "Chablis")));
 
     @ParameterizedTest
     @ValueSource(
@@ -127,22 +137,48 @@ class ListFileTest {
                 .containsExactly(List.of(1, 2));
     }
 
+    static Stream<String> fields() {
+        return OF_TWO_WINES.layout().fields().stream().map(ImportField::name);
+    }
+
+    @ParameterizedTest
+    @MethodSource("fields")
+    void changing_the_cell_of_a_field_changes_the_share(String field) {
+        var file = "email,quantity,quantity2\nkim@example.com,3,4";
+        var changed =
+                Map.of(
+                        "email",
+                        file.replace("kim", "lee"),
+                        "quantity",
+                        file.replace("3", "5"),
+                        "quantity2",
+                        file.replace("4", "6"));
+
+        assertThat(changed).containsKey(field);
+        assertThat(read(OF_TWO_WINES, changed.get(field).getBytes(UTF_8), ColumnChoice.NONE))
+                .isNotEqualTo(read(OF_TWO_WINES, file.getBytes(UTF_8), ColumnChoice.NONE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Zuteilung\n\nE-MAIL-ADRESSE;RANG;MENGE\n;;\nkim@example.com;1;3,00",
+                "courriel|qté\nCourriel|Qté\nkim@example.com|3",
+                "Aantal\tE-mailadres\n3.0\tkim@example.com"
+            })
+    void a_share_is_the_same_however_it_is_written(String list) {
+        assertThat(read(list))
+                .map(it -> it.email() + it.quantities())
+                .containsExactly("kim@example.com[3]");
+    }
+
     private static List<List<Integer>> ofTwoWines(String list) {
         return ofTwoWines(list, ColumnChoice.NONE);
     }
 
     private static List<List<Integer>> ofTwoWines(String list, ColumnChoice choice) {
-        var file =
-                new ListFile(
-                        "two",
-                        List.of(
-                                ImportField.optional("quantity", "Barolo"),
-                                ImportField.optional("quantity2", "Chablis")));
-        return file
-                .rows(
-                        SpreadsheetReader.read(list.getBytes(UTF_8)),
-                        table -> ColumnMapping.read(file.layout(), table, choice))
-                .stream()
+
+        return read(OF_TWO_WINES, list.getBytes(UTF_8), choice).stream()
                 .map(Row::quantities)
                 .toList();
     }
@@ -152,10 +188,11 @@ class ListFileTest {
     }
 
     private static List<Row> read(byte[] file) {
-        return ListFile.OF_ONE_WINE.rows(
-                SpreadsheetReader.read(file),
-                table ->
-                        ColumnMapping.read(
-                                ListFile.OF_ONE_WINE.layout(), table, ColumnChoice.NONE));
+        return read(ListFile.OF_ONE_WINE, file, ColumnChoice.NONE);
+    }
+
+    private static List<Row> read(ListFile list, byte[] file, ColumnChoice choice) {
+        var sheets = SpreadsheetReader.read(file);
+        return list.rows(sheets, ColumnMapping.read(list.layout(), ListFile.table(sheets), choice));
     }
 }

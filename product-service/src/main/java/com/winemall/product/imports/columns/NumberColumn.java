@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Reads all numbers of a column with one decimal mark, because a single cell such as `12.500` does
-/// not tell it.
+/// not tell it. A workbook's numeric cells have no mark, so the choice does not apply to them.
 final class NumberColumn {
 
     private final BiFunction<String, DecimalMark, Optional<BigDecimal>> reader;
@@ -32,11 +32,18 @@ final class NumberColumn {
             String rule,
             BiFunction<String, DecimalMark, Optional<BigDecimal>> reader,
             UnaryOperator<BigDecimal> stored) {
+        var numeric = WineList.numericCells(file, field);
         Map<Map.Entry<String, DecimalMark>, Optional<BigDecimal>> read = new HashMap<>();
         this.reader =
                 (text, option) ->
                         read.computeIfAbsent(
-                                Map.entry(text, option), _ -> reader.apply(text, option));
+                                Map.entry(text, option),
+                                _ ->
+                                        reader.apply(
+                                                text,
+                                                numeric.contains(text)
+                                                        ? DecimalMark.POINT
+                                                        : option));
         this.rule = rule;
         var cells = WineList.values(file, field);
         var options =
@@ -45,7 +52,7 @@ final class NumberColumn {
                         option ->
                                 cells.stream()
                                         .distinct()
-                                        .flatMap(it -> reader.apply(it, option).stream())
+                                        .flatMap(it -> this.reader.apply(it, option).stream())
                                         .map(stored));
         this.mark =
                 Question.Kind.DECIMAL_MARK

@@ -9,9 +9,11 @@ import com.winemall.product.imports.text.NumberParser;
 import com.winemall.product.imports.text.WordParser;
 import com.winemall.product.wine.ProductField;
 import com.winemall.settings.language.ShopCurrency;
+import com.winemall.spreadsheets.FileValues;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.MappedFile;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -70,6 +72,7 @@ public final class WineList {
     private final UnmappedCellCheck unmapped;
     private final List<NumberColumn> numbers;
     private final List<String> priceFields;
+    private final List<SheetRow> firstRows = new ArrayList<>();
 
     public WineList(
             MappedFile file,
@@ -106,12 +109,44 @@ public final class WineList {
                 .toList();
     }
 
+    /// Returns the cells of [#values] that a workbook stores as numbers.
+    static Set<String> numericCells(MappedFile file, String field) {
+        var fields = field.equals(PRICE) ? priceFields(file) : List.of(field);
+        return fields.stream()
+                .flatMap(it -> file.numericCells(it).stream())
+                .collect(Collectors.toSet());
+    }
+
     static List<String> priceFields(MappedFile file) {
         return Stream.concat(Stream.of(PRICE), PRICES_BY_SIZE.stream()).filter(file::has).toList();
     }
 
     /// Converts the rows one after the other, so that a large list is not held in memory twice.
     public void forEachRow(Consumer<SheetRow> action) {
+        firstRows.clear();
+        convert(file.allRows(), action.andThen(this::keepIfFirst));
+    }
+
+    /// Converts only as many rows as a preview needs, with room for headings among them.
+    List<FileValues> readFirstRows() {
+        convert(
+                file.allRows().stream().limit(FileValues.ROWS_MAX * 4L).toList(),
+                this::keepIfFirst);
+        return firstValues();
+    }
+
+    /// They are complete when [#forEachRow] has returned.
+    public List<FileValues> firstValues() {
+        return firstRows.stream().map(WineValues::of).toList();
+    }
+
+    private void keepIfFirst(SheetRow row) {
+        if (firstRows.size() < FileValues.ROWS_MAX && !row.isSkipped()) {
+            firstRows.add(row);
+        }
+    }
+
+    private void convert(List<MappedFile.Row> rows, Consumer<SheetRow> action) {
         Map<String, MappedFile.Row> firstVariants = new HashMap<>();
         var headings = new HeadingReader(file.titles(), questionResolver);
         boolean mayHaveHeadings =
@@ -125,10 +160,8 @@ public final class WineList {
                         .filter(it -> !it.get(HANDLE).isEmpty() && !it.get("name").isEmpty())
                         .map(it -> it.get(HANDLE))
                         .collect(Collectors.toSet());
-        for (var row : file.allRows()) {
-            // A printed list repeats its titles on each page.
-            if (row.cells().equals(file.titles())
-                    || (row.get("name").isEmpty() && skippedProducts.contains(row.get(HANDLE)))
+        for (var row : rows) {
+            if ((row.get("name").isEmpty() && skippedProducts.contains(row.get(HANDLE)))
                     || (mayHaveHeadings && headings.take(row, action))) {
                 continue;
             }

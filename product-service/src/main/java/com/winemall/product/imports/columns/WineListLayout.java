@@ -1,7 +1,6 @@
 package com.winemall.product.imports.columns;
 
 import com.winemall.product.imports.sheet.SheetRow;
-import com.winemall.product.imports.text.WordLists;
 import com.winemall.product.wine.Fact;
 import com.winemall.product.wine.ProductField;
 import com.winemall.spreadsheets.ImportField;
@@ -9,8 +8,9 @@ import com.winemall.spreadsheets.ImportLayout;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/// The fields that a list of wines can have, and the titles for which their columns are proposed.
+/// The fields that a list of wines can have.
 public final class WineListLayout {
 
     /// The field for the column `id` of the shop's own file. It is recognised by its values and not
@@ -24,6 +24,23 @@ public final class WineListLayout {
     static final List<String> FACTS =
             IntStream.rangeClosed(1, Fact.PER_WINE_MAX).mapToObj(it -> "fact" + it).toList();
 
+    /// In the order of the console. A product's other fields follow them.
+    private static final String STORED =
+            """
+            name nameKo producer type country region grapes vintage bottleMl abv price initialStock sku
+            barcode status forSale description photos shopId packSize lwin nonVintage producerKo
+            descriptionKo tastingNote tastingNoteKo pairings allergens ingredients responsibleBusiness
+            scores reorderPoint reorderQuantity featured advertised adManagerEmail stockManagerEmail
+            """;
+
+    /// These complete another field, or have the price of one size.
+    private static final String SUPPLEMENTS =
+            """
+            restOfName producerTitle published archived currency sizeUnit category colour style subregion
+            appellation grapes2 grapes3 grapes4 grapes5 tags handle variant variant2 variant3
+            price750 price1500 price375 price187 price500 price1000 price3000 price5000 price6000
+            """;
+
     public static final ImportLayout LAYOUT = layout(_ -> true);
 
     /// For integrations, which see no preview. A guessed column must not add or archive wines
@@ -33,18 +50,22 @@ public final class WineListLayout {
 
     private WineListLayout() {}
 
-    /// A field that `titles.txt` does not list is recognised by its own name.
     private static ImportLayout layout(Predicate<String> hasField) {
-        var titles = WordLists.read("titles");
-        ProductField.ALL.forEach(field -> titles.putIfAbsent(field.name(), List.of()));
-        FACTS.forEach(field -> titles.put(field, List.of()));
-        titles.keySet().removeIf(hasField.negate());
-        var fields = titles.entrySet().stream().map(it -> field(it.getKey(), it.getValue()));
-        return new ImportLayout("wines", fields.toList(), false, false);
+        var fields =
+                Stream.of(
+                                Stream.of((STORED + SUPPLEMENTS).strip().split("\\s", -1)),
+                                ProductField.ALL.stream().map(ProductField::name),
+                                FACTS.stream())
+                        .flatMap(names -> names)
+                        .distinct()
+                        .filter(hasField)
+                        .map(WineListLayout::field);
+        return ImportLayout.of("wines", fields.toArray(ImportField[]::new))
+                .checkingLostLettersByRow();
     }
 
-    private static ImportField field(String name, List<String> titles) {
-        var field = ImportField.optional(name, titles.toArray(String[]::new));
+    private static ImportField field(String name) {
+        var field = ImportField.optional(name);
         return name.equals(SHOP_ID)
                 ? field.recognisedBy(SheetRow.UUID_FORMAT.asMatchPredicate())
                 : field;

@@ -8,11 +8,11 @@ import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.spreadsheets.ColumnMapping;
+import com.winemall.spreadsheets.FilePreview;
 import com.winemall.spreadsheets.MappedFile;
-import com.winemall.spreadsheets.SpreadsheetReader;
+import com.winemall.spreadsheets.Spreadsheet;
 import com.winemall.starter.web.ProblemException;
 import java.time.Clock;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -40,8 +40,21 @@ public class WineListReader {
         this.clock = clock;
     }
 
-    public static List<SpreadsheetReader.Row> sheet(byte[] file) {
-        return WooCommerceExport.flattened(SpreadsheetReader.read(file));
+    /// Returns the file as a plain list of wines.
+    public static Spreadsheet plain(Spreadsheet file) {
+        return file.mapRows(WooCommerceExport::flattened);
+    }
+
+    /// Shows the columns of a file, and its first rows as the console would import them with the
+    /// saved answers.
+    public FilePreview preview(byte[] file, ColumnChoice choice) {
+        return choices.preview(
+                WineListLayout.LAYOUT,
+                plain(choices.open(file, choice)),
+                choice,
+                mapped ->
+                        list(mapped, ImportOptions.NONE, ImportMode.GUIDED, resolver(mapped, ""))
+                                .readFirstRows());
     }
 
     /// Reads a file by the merchant's choice of columns and answers.
@@ -51,17 +64,18 @@ public class WineListReader {
             ImportOptions options,
             String answers,
             boolean isGuided) {
-        var sheet = sheet(file);
-        var mapped = choices.read(WineListLayout.LAYOUT, sheet, choice);
+        var mapped = choices.read(WineListLayout.LAYOUT, plain(choices.open(file, choice)), choice);
         if (!isGuided && choice.columns() == null && hasAmbiguousPrice(mapped)) {
             throw ProblemException.invalid("columns", "must name the column of the selling price");
         }
-        var questionResolver =
-                new QuestionResolver(
-                        QuestionResolver.parse(answers),
-                        mapped.fingerprint().map(savedAnswerRepository::of).orElse(Map.of()));
         var mode = isGuided ? ImportMode.GUIDED : ImportMode.ROW_BY_ROW;
-        return list(sheet, mapped, options, mode, questionResolver);
+        return list(identifying(mapped), options, mode, resolver(mapped, answers));
+    }
+
+    private QuestionResolver resolver(MappedFile file, String answers) {
+        return new QuestionResolver(
+                QuestionResolver.parse(answers),
+                file.fingerprint().map(savedAnswerRepository::of).orElse(Map.of()));
     }
 
     /// Whether the proposed prices may be something else, such as a cost or the stock of magnums.
@@ -82,27 +96,34 @@ public class WineListReader {
 
     /// Reads an integration's file by its titles alone, so that no choice in the console changes
     /// what it means.
-    public WineList byTitles(byte[] file) {
-        var sheet = SpreadsheetReader.read(file);
+    ///
+    /// @param format the sheets, encoding and separator
+    public WineList byTitles(byte[] file, ColumnChoice format) {
         return list(
-                sheet,
-                ColumnMapping.read(WineListLayout.FOR_INTEGRATIONS, sheet, ColumnChoice.NONE),
+                identifying(
+                        ColumnMapping.read(
+                                WineListLayout.FOR_INTEGRATIONS,
+                                choices.open(file, format),
+                                format)),
                 ImportOptions.NONE,
                 ImportMode.ALL_OR_NOTHING,
                 new QuestionResolver(Map.of(), Map.of()));
     }
 
+    private static MappedFile identifying(MappedFile file) {
+        if (Stream.of("name", "sku", "barcode", "lwin", WineListLayout.SHOP_ID).noneMatch(file::has)
+                && !file.allRows().isEmpty()) {
+            throw ProblemException.invalid(
+                    "columns", "must include the wine's name, or its id, sku, barcode or LWIN");
+        }
+        return file;
+    }
+
     private WineList list(
-            List<SpreadsheetReader.Row> sheet,
             MappedFile file,
             ImportOptions options,
             ImportMode mode,
             QuestionResolver questionResolver) {
-        if (Stream.of("name", "sku", "barcode", "lwin", WineListLayout.SHOP_ID).noneMatch(file::has)
-                && sheet.size() > 1) {
-            throw ProblemException.invalid(
-                    "columns", "must include the wine's name, or its id, sku, barcode or LWIN");
-        }
         var shop = settings.get();
         return new WineList(
                 file,

@@ -96,7 +96,7 @@ final class WooCommerceExport {
             }
         }
         row.cells().stream().skip(titles.size()).forEach(cells::add);
-        return new SpreadsheetReader.Row(row.number(), cells);
+        return new SpreadsheetReader.Row(row.number(), cells, row.fractions());
     }
 
     private List<String> cells(SpreadsheetReader.Row row) {

@@ -6,6 +6,7 @@ import com.winemall.product.imports.plan.ImportResult.ChangedCell;
 import com.winemall.product.imports.plan.PlannedRow.Outcome;
 import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.product.imports.sheet.RemarkedRow;
+import com.winemall.spreadsheets.FileValues;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 /// @param examples the first rows that create a product, and the first that update one
 /// @param remarked all rows with errors or warnings
 /// @param readings how each column is parsed
+/// @param values the first rows as they are read, with texts in the export format
 public record ImportPreview(
         int created,
         int changed,
@@ -36,7 +38,8 @@ public record ImportPreview(
         int withPhotos,
         List<ExampleRow> examples,
         List<RemarkedRow> remarked,
-        List<ColumnReading> readings) {
+        List<ColumnReading> readings,
+        List<FileValues> values) {
 
     private static final int NEW_WINES_MAX = 100;
     private static final int CHANGES_MAX = 1_000;
@@ -61,7 +64,8 @@ public record ImportPreview(
                                 examples(planned, Outcome.CHANGED, CHANGES_MAX))
                         .toList(),
                 PlannedRow.remarked(planned),
-                list.readings().of(list.file()));
+                list.readings().of(list.file()),
+                list.firstValues());
     }
 
     private static Stream<ExampleRow> examples(List<PlannedRow> planned, Outcome outcome, int max) {

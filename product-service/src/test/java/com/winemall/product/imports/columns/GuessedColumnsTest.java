@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnMapping;
+import com.winemall.spreadsheets.SpreadsheetReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,7 +49,8 @@ class GuessedColumnsTest {
     })
     void a_title_can_make_the_proposed_prices_doubtful(String title, boolean isDoubtful) {
         var sheet =
-                WineListReader.sheet("Name;Type;%s\nAmsel;Red;12".formatted(title).getBytes(UTF_8));
+                SpreadsheetReader.read(
+                        "Name;Type;%s\nAmsel;Red;12".formatted(title).getBytes(UTF_8));
         var file = ColumnMapping.read(WineListLayout.LAYOUT, sheet, ColumnChoice.NONE);
 
         assertThat(WineList.priceFields(file)).hasSize(1);

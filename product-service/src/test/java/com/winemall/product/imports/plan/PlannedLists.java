@@ -14,6 +14,7 @@ import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.settings.language.ShopCurrency;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnMapping;
+import com.winemall.spreadsheets.SpreadsheetReader;
 import jakarta.validation.Validation;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -108,7 +109,7 @@ public final class PlannedLists {
             ImportMode mode,
             QuestionResolver questionResolver,
             String columns) {
-        var sheet = WineListReader.sheet(file);
+        var sheet = WineListReader.plain(SpreadsheetReader.read(file));
         var mapped =
                 ColumnMapping.read(
                         WineListLayout.LAYOUT, sheet, new ColumnChoice(null, columns, null));
