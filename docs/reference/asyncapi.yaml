@@ -2730,6 +2730,11 @@ components:
             type: integer
             format: int64
             description: "The amount that staff withheld, in minor units; absent if there is none."
+          moreLines:
+            type: array
+            items:
+              $ref: "#/components/schemas/PricedLine"
+            description: The other items that have ended with it; absent if there are none.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2784,6 +2789,12 @@ components:
               promoCodeLost: 0
               deliveryAdded: 0
             deduction: 555000
+            moreLines:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                title:
+                  en: Margaux
+                unitPrice: 600000
+                quantity: 1
     OrderReady:
       name: OrderReady
       description: The order is ready for pick-up.
@@ -2977,7 +2988,7 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/PricedLine"
-            description: The units that the order still has.
+            description: "The units that the order still has, without `awaited`."
           repriced:
             type: integer
             format: int64
@@ -3000,6 +3011,16 @@ components:
             allOf:
               - $ref: "#/components/schemas/Repricing"
             description: The reasons for `repriced`.
+          awaited:
+            type: array
+            items:
+              $ref: "#/components/schemas/PricedLine"
+            description: The units of a return that are neither received nor refunded; absent if there are none.
+          notReceived:
+            type: array
+            items:
+              $ref: "#/components/schemas/PricedLine"
+            description: "The units that were missing when staff received and closed a return, and are among `kept`; absent if there are none."
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -3107,9 +3128,36 @@ components:
                 unitPrice: 89000
                 quantity: 1
             repricing:
-              savingLost: 45000
-              promoCodeLost: 0
+              savingLost: 40000
+              promoCodeLost: 5000
               deliveryAdded: 0
+              savings:
+                - name:
+                    en: Any twelve
+                  amount: 60000
+              promoCodeDiscount: 9000
+            awaited:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                title:
+                  en: 샤또 마고 2015
+                unitPrice: 450000
+                quantity: 2
+              - productId: "0199a0b0-0000-7000-8000-000000000004"
+                title:
+                  en: Chablis "Les Clos"
+                unitPrice: 89000
+                quantity: 1
+            notReceived:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                title:
+                  en: 샤또 마고 2015
+                unitPrice: 450000
+                quantity: 2
+              - productId: "0199a0b0-0000-7000-8000-000000000004"
+                title:
+                  en: Chablis "Les Clos"
+                unitPrice: 89000
+                quantity: 1
     RefundFailed:
       name: RefundFailed
       description: The payment provider cannot make a refund. Staff have to settle it.
@@ -8965,6 +9013,15 @@ components:
           type: integer
           format: int64
           description: "The delivery cost, because they no longer qualify for free delivery."
+        savings:
+          type: array
+          items:
+            $ref: "#/components/schemas/NamedSaving"
+          description: "The savings that `savingLost` comes from, each with the amount that the order showed for it; absent if none is lost or their names are unknown."
+        promoCodeDiscount:
+          type: integer
+          format: int64
+          description: The amount that the order showed for the promo code; absent if none of it is lost or it is unknown.
       description: "Why the items that a customer keeps cost more after others were removed. The quote, the timeline and the emails all report this one record. Amounts are in minor units."
     Rule:
       title: Rule

@@ -7875,6 +7875,47 @@ paths:
       x-roles:
       - SUPPORT
       - ADMIN
+  /api/orders/{id}/returns:
+    post:
+      description: |-
+        Records the customer's withdrawal from these units, and confirms it in one email. They join the order's open return, if it has one. To return a mixed case, name its wines. The rules are those of `POST /api/orders/{id}/withdrawals`.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `NOT_FOUND`; 409 `NOT_WITHDRAWABLE`.
+      operationId: returnRequest
+      parameters:
+      - description: The order ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewReturn"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReturnView"
+          description: Created
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Request a return
+      tags:
+      - Return
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 NOT_FOUND
+      - 409 NOT_WITHDRAWABLE
+      x-roles:
+      - CUSTOMER
   /api/orders/{id}/reversal-hold:
     delete:
       description: |-
@@ -8154,7 +8195,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
-      summary: Request a return
+      summary: Request the return of one wine
       tags:
       - Withdrawal
       x-problem-codes:
@@ -8166,7 +8207,7 @@ paths:
   /api/orders/{id}/withdrawals/all:
     post:
       description: |-
-        Requests a return of all units that are not in an open return yet, under the same rules as for one wine. Each wine gets a return of its own, and the customer gets one confirmation. Returns all returns of the order.
+        Requests a return of all units that are not in an open return yet, under the same rules as for one wine. Each wine becomes a line of the open return, and the customer gets one confirmation. Returns all returns of the order.
 
         **Roles:** `CUSTOMER`.
 
@@ -12184,6 +12225,250 @@ paths:
       - Unsubscribe
       x-problem-codes:
       - 400 INVALID_LINK
+  /api/returns:
+    get:
+      description: |-
+        Lists the returns that await bottles, oldest first, including those refunded in advance.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+      operationId: returnList
+      parameters:
+      - description: "True for orders that have left the shop, false for those that\
+          \ have not."
+        in: query
+        name: dispatched
+        required: false
+        schema:
+          type:
+          - boolean
+          - "null"
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - description: "Whether to count all items; defaults to true. If false, a long\
+          \ list may stop counting 1,000 items after the start of the page, which\
+          \ is much faster."
+        in: query
+        name: exactTotal
+        required: false
+        schema:
+          type: boolean
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfReturnView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List open returns
+      tags:
+      - Return
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
+  /api/returns/{id}/cancellation:
+    post:
+      description: |-
+        Closes these lines of the caller's own return without a refund, and confirms that in one email.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `NOT_WITHDRAWABLE`.
+      operationId: returnCancel
+      parameters:
+      - description: The return ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReturnCancellation"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReturnView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Cancel a return
+      tags:
+      - Return
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 NOT_WITHDRAWABLE
+      x-roles:
+      - CUSTOMER
+  /api/returns/{id}/receipt:
+    post:
+      description: |-
+        Records the receipt of these lines, and makes one refund for all that were not refunded in advance. A retry changes nothing.
+
+        Units that are still awaited do not count as kept, so they lose no discount and add no delivery cost. If they never arrive, the shop gives up that amount, which the return states as `deferred`. With `close`, they count as kept at once.
+
+        Fails with `NOT_WITHDRAWABLE` if a lost discount leaves nothing to refund, unless the lines raise the refund of those that are still awaited.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `OWN_ORDER`; 404 `NOT_FOUND`; 409 `NOT_WITHDRAWABLE`.
+      operationId: returnReceive
+      parameters:
+      - description: The return ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReturnReceipt"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReturnView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Receive a return
+      tags:
+      - Return
+      x-problem-codes:
+      - 403 OWN_ORDER
+      - 404 NOT_FOUND
+      - 409 NOT_WITHDRAWABLE
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ADMIN
+  /api/returns/{id}/receipt/preview:
+    post:
+      description: |-
+        Calculates what this receipt would refund, without changing the order.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `OWN_ORDER`; 404 `NOT_FOUND`; 409 `NOT_WITHDRAWABLE`.
+      operationId: returnPreview
+      parameters:
+      - description: The return ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReturnReceipt"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReceiptPreview"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Preview the receipt of a return
+      tags:
+      - Return
+      x-problem-codes:
+      - 403 OWN_ORDER
+      - 404 NOT_FOUND
+      - 409 NOT_WITHDRAWABLE
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ADMIN
+  /api/returns/{id}/rejection:
+    post:
+      description: |-
+        Stops waiting for these lines. The customer gets one email about those without a refund, with `message`. A refund that was made in advance stands.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `OWN_ORDER`; 404 `NOT_FOUND`; 409 `NOT_WITHDRAWABLE`.
+      operationId: returnReject
+      parameters:
+      - description: The return ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReturnRejection"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReturnView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Decline or close a return
+      tags:
+      - Return
+      x-problem-codes:
+      - 403 OWN_ORDER
+      - 404 NOT_FOUND
+      - 409 NOT_WITHDRAWABLE
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ADMIN
   /api/sagas:
     get:
       description: |-
@@ -18986,7 +19271,7 @@ paths:
   /api/withdrawals:
     get:
       description: |-
-        Lists all customers' returns, oldest first.
+        Lists the lines of all customers' returns, oldest first.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: withdrawalList
@@ -19065,7 +19350,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List returns
+      summary: List the lines of returns
       tags:
       - Withdrawal
       x-roles:
@@ -19076,14 +19361,14 @@ paths:
   /api/withdrawals/{id}:
     delete:
       description: |-
-        Closes the return without a refund. Available to the order's customer and to staff. If staff cancel it, the customer is notified that it was declined, with no reason given.
+        Closes the line without a refund. Available to the order's customer and to staff. If staff cancel it, the customer is notified that it was declined, with no reason given.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 404 `NOT_FOUND`; 409 `NOT_WITHDRAWABLE`.
       operationId: withdrawalEnd
       parameters:
-      - description: The return ID.
+      - description: The line ID.
         in: path
         name: id
         required: true
@@ -19095,7 +19380,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Cancel a return
+      summary: Cancel one line of a return
       tags:
       - Withdrawal
       x-problem-codes:
@@ -19106,18 +19391,18 @@ paths:
   /api/withdrawals/{id}/receipt:
     post:
       description: |-
-        Records receipt and refunds the items less any `deduction`, unless they were refunded in advance. With a smaller `quantity`, the received units keep this ID and the remainder becomes a separate return.
+        Records receipt and refunds the items less any `deduction`, unless they were refunded in advance. With a smaller `quantity`, the received units keep this ID and the remainder becomes another line. To receive several lines with one refund, use `POST /api/returns/{id}/receipt`.
 
         `reason` overrides the customer's reason, but cannot change who was at fault after an advance refund. After a change of mind, the remaining items may lose their coupon or free delivery, but never cost more than keeping more bottles would. If the shop was at fault, both benefits are kept.
 
-        Fails with `NOT_WITHDRAWABLE` if that loss leaves nothing to refund, unless the items raise the refund of other open returns.
+        Fails with `NOT_WITHDRAWABLE` if that loss leaves nothing to refund, unless the items raise the refund of those that are still awaited.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `OWN_ORDER`; 404 `NOT_FOUND`; 409 `NOT_WITHDRAWABLE`.
       operationId: withdrawalReceive
       parameters:
-      - description: The return ID.
+      - description: The line ID.
         in: path
         name: id
         required: true
@@ -19139,7 +19424,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Receive a return
+      summary: Receive one line of a return
       tags:
       - Withdrawal
       x-problem-codes:
@@ -19153,14 +19438,14 @@ paths:
   /api/withdrawals/{id}/rejection:
     post:
       description: |-
-        Closes the return without a refund. The customer sees `message` in an email and in the order timeline.
+        Closes the line without a refund. The customer sees `message` in an email and in the order timeline.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `OWN_ORDER`; 404 `NOT_FOUND`; 409 `NOT_WITHDRAWABLE`.
       operationId: withdrawalReject
       parameters:
-      - description: The return ID.
+      - description: The line ID.
         in: path
         name: id
         required: true
@@ -19182,7 +19467,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Decline a return
+      summary: Decline one line of a return
       tags:
       - Withdrawal
       x-problem-codes:
@@ -27530,6 +27815,27 @@ components:
           minItems: 1
       required:
       - lines
+    NewReturn:
+      type: object
+      description: A request to return units of an order.
+      properties:
+        lines:
+          type: array
+          description: The units to return.
+          items:
+            $ref: "#/components/schemas/RequestedLine"
+          maxItems: 100
+          minItems: 1
+        reason:
+          type: string
+          description: The return reason; defaults to `CHANGED_MIND`.
+          enum:
+          - CHANGED_MIND
+          - DAMAGED
+          - FAULTY
+          - WRONG_WINE
+      required:
+      - lines
     NewSale:
       type: object
       description: "A request to create a release, allocation or ballot."
@@ -29720,6 +30026,21 @@ components:
           description: The items on this page.
           items:
             $ref: "#/components/schemas/Replenishment"
+        page:
+          $ref: "#/components/schemas/Page"
+          description: The pagination details.
+      required:
+      - content
+      - page
+    PageOfReturnView:
+      type: object
+      description: One page of a paginated list.
+      properties:
+        content:
+          type: array
+          description: The items on this page.
+          items:
+            $ref: "#/components/schemas/ReturnView"
         page:
           $ref: "#/components/schemas/Page"
           description: The pagination details.
@@ -32074,6 +32395,17 @@ components:
           format: int64
           description: "The discount lost by falling below a minimum or breaking a\
             \ mixed case, in minor units of the shop's currency."
+        lostSavings:
+          type: array
+          description: "The savings that `savingLost` comes from, each with the amount\
+            \ that the order shows for it."
+          items:
+            $ref: "#/components/schemas/OrderSaving"
+        promoCodeDiscount:
+          type: integer
+          format: int64
+          description: "The amount that the order shows for the promo code, in minor\
+            \ units of the shop's currency; present only with `promoCodeLost`."
         promoCodeLost:
           type: integer
           format: int64
@@ -32229,6 +32561,62 @@ components:
           description: The receipt as a compact JWS.
       required:
       - receipt
+    ReceiptPreview:
+      type: object
+      description: The financial effect of a receipt.
+      properties:
+        acceptable:
+          type: boolean
+          description: "False if the receipt would fail, because the lines refund\
+            \ nothing or less than the deduction."
+        deductionMax:
+          type: integer
+          format: int64
+          description: "The refund before the deduction, in minor units of the shop's\
+            \ currency."
+        deferred:
+          type: integer
+          format: int64
+          description: "What the shop gives up if the missing units then never arrive,\
+            \ in minor units of the shop's currency."
+        quote:
+          $ref: "#/components/schemas/QuoteView"
+          description: "The amounts. If the receipt is acceptable, its `refund` is\
+            \ after the deduction."
+      required:
+      - acceptable
+      - deductionMax
+      - deferred
+      - quote
+    ReceivedLine:
+      type: object
+      description: A line of a return that has arrived.
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: The line ID.
+        quantity:
+          type: integer
+          format: int32
+          description: The units received; defaults to all. Any remainder becomes
+            another line.
+          maximum: 999
+          minimum: 1
+        reason:
+          type: string
+          description: "The corrected return reason, which replaces the customer's."
+          enum:
+          - CHANGED_MIND
+          - DAMAGED
+          - FAULTY
+          - WRONG_WINE
+        restock:
+          type: boolean
+          description: Whether to return the units to stock.
+      required:
+      - id
+      - restock
     RecentAddress:
       type: object
       description: A delivery address from a previous order.
@@ -32785,6 +33173,224 @@ components:
           description: Whether the subscription is active.
       required:
       - subscribed
+    ReturnCancellation:
+      type: object
+      description: A request to keep lines of a return.
+      properties:
+        lineIds:
+          type: array
+          description: The line IDs.
+          items:
+            type: string
+            format: uuid
+          maxItems: 1000
+          minItems: 1
+      required:
+      - lineIds
+    ReturnItem:
+      type: object
+      description: "Complete mixed cases, or units of one wine."
+      properties:
+        caseId:
+          type: string
+          format: uuid
+          description: The mixed case ID; absent for a wine.
+        caseName:
+          $ref: "#/components/schemas/LocalizedText"
+          description: The mixed case that these units are a part of.
+        name:
+          type: string
+          description: The product title in English.
+        nameDe:
+          type: string
+          description: The product title in German.
+        nameFr:
+          type: string
+          description: The product title in French.
+        nameKo:
+          type: string
+          description: The product title in Korean.
+        packSize:
+          type: integer
+          format: int32
+          description: The number of bottles per unit; absent for single bottles and
+            mixed cases.
+        productId:
+          type: string
+          format: uuid
+          description: The product ID; absent for a mixed case.
+        quantity:
+          type: integer
+          format: int32
+          description: The number of units or cases.
+        wines:
+          type: array
+          description: The wines in all of these cases; absent for a wine.
+          items:
+            $ref: "#/components/schemas/ReturnItemWine"
+      required:
+      - quantity
+    ReturnItemWine:
+      type: object
+      description: One wine of a mixed case.
+      properties:
+        name:
+          type: string
+          description: The product title in English.
+        nameDe:
+          type: string
+          description: The product title in German.
+        nameFr:
+          type: string
+          description: The product title in French.
+        nameKo:
+          type: string
+          description: The product title in Korean.
+        productId:
+          type: string
+          format: uuid
+          description: The product ID.
+        quantity:
+          type: integer
+          format: int32
+          description: The number of units in all cases of the item.
+      required:
+      - productId
+      - quantity
+    ReturnPart:
+      type: object
+      description: "Lines of a return that have the same status, and were settled\
+        \ together."
+      properties:
+        deduction:
+          type: integer
+          format: int64
+          description: "The amount withheld from the refund, in minor units of the\
+            \ shop's currency."
+        items:
+          type: array
+          description: "What to show of the lines, with a complete mixed case as one\
+            \ item."
+          items:
+            $ref: "#/components/schemas/ReturnItem"
+        lines:
+          type: array
+          description: "The lines, each with units of one wine."
+          items:
+            $ref: "#/components/schemas/Withdrawal"
+        refundedInAdvance:
+          type: boolean
+          description: Whether the units were refunded and have not yet been received.
+        settledAt:
+          type: string
+          format: date-time
+          description: When the lines were refunded or closed.
+        status:
+          type: string
+          description: The status of the lines. `ENDED` means closed without a refund.
+          enum:
+          - REQUESTED
+          - REFUNDED
+          - ENDED
+        waived:
+          type: integer
+          format: int64
+          description: "The discount and delivery cost that the shop gave up because\
+            \ the units did not arrive, in minor units of the shop's currency."
+      required:
+      - deduction
+      - items
+      - lines
+      - refundedInAdvance
+      - status
+      - waived
+    ReturnReceipt:
+      type: object
+      description: "A request to receive a return, or a part of it."
+      properties:
+        close:
+          type: boolean
+          description: "True to stop waiting for the missing units, which then count\
+            \ as kept."
+        deduction:
+          type: integer
+          format: int64
+          description: "The amount to withhold from the refund, in minor units of\
+            \ the shop's currency."
+          minimum: 0
+        lines:
+          type: array
+          description: The lines that have arrived.
+          items:
+            $ref: "#/components/schemas/ReceivedLine"
+          maxItems: 1000
+          minItems: 1
+        message:
+          type: string
+          description: "A message for the customer, shown on the order page and in\
+            \ the refund email."
+          maxLength: 500
+          minLength: 0
+      required:
+      - lines
+    ReturnRejection:
+      type: object
+      description: A request to decline or close lines of a return.
+      properties:
+        lineIds:
+          type: array
+          description: The line IDs.
+          items:
+            type: string
+            format: uuid
+          maxItems: 1000
+          minItems: 1
+        message:
+          type: string
+          description: The explanation sent to the customer.
+          maxLength: 500
+          minLength: 0
+      required:
+      - lineIds
+    ReturnView:
+      type: object
+      description: "A return. An order has at most one that awaits bottles, and further\
+        \ requests join it."
+      properties:
+        deferred:
+          type: integer
+          format: int64
+          description: "The discount and delivery cost that the shop gives up if the\
+            \ requested lines never arrive, in minor units of the shop's currency."
+        dispatched:
+          type: boolean
+          description: Whether the order has left the shop. Only then can the return
+            be received.
+        id:
+          type: string
+          format: uuid
+          description: The return ID.
+        orderId:
+          type: string
+          format: uuid
+          description: The order ID.
+        parts:
+          type: array
+          description: "Its lines, grouped by what became of them. The awaited parts\
+            \ come first."
+          items:
+            $ref: "#/components/schemas/ReturnPart"
+        requestedAt:
+          type: string
+          format: date-time
+          description: When its first line was requested.
+      required:
+      - deferred
+      - dispatched
+      - id
+      - orderId
+      - parts
+      - requestedAt
     ReviewGroup:
       type: object
       description: A group of paid orders from different customers with matching details.
@@ -36496,18 +37102,20 @@ components:
       - quantity
     Withdrawal:
       type: object
-      description: "A return. If only some units are received or refunded, they keep\
-        \ this ID and the remainder becomes a separate return."
+      description: "A line of a return: units of one wine. If only some of them are\
+        \ received or refunded, they keep this ID and the remainder becomes another\
+        \ line."
       properties:
         deduction:
           type: integer
           format: int64
           description: "The amount withheld from the refund, in minor units of the\
-            \ shop's currency."
+            \ shop's currency. If several lines were received together, the first\
+            \ has all of it."
         id:
           type: string
           format: uuid
-          description: The return ID.
+          description: The line ID.
         late:
           type: boolean
           description: "Whether it was requested after the withdrawal period, so that\
@@ -36526,7 +37134,7 @@ components:
         quantity:
           type: integer
           format: int32
-          description: The number of units in the return.
+          description: The number of units.
         reason:
           type: string
           description: "The return reason, as given by the customer or corrected by\
@@ -36543,17 +37151,28 @@ components:
           type: string
           format: date-time
           description: When the return was requested.
+        returnId:
+          type: string
+          format: uuid
+          description: The ID of the return that has this line.
         settledAt:
           type: string
           format: date-time
           description: When the return was refunded or closed.
         status:
           type: string
-          description: The return status. `ENDED` means closed without a refund.
+          description: The line status. `ENDED` means closed without a refund.
           enum:
           - REQUESTED
           - REFUNDED
           - ENDED
+        waived:
+          type: integer
+          format: int64
+          description: "The discount and delivery cost that the shop gave up because\
+            \ these units did not follow an earlier part, in minor units of the shop's\
+            \ currency. If several lines were closed together, the first has all of\
+            \ it."
       required:
       - deduction
       - id
@@ -36565,7 +37184,9 @@ components:
       - reason
       - refundedInAdvance
       - requestedAt
+      - returnId
       - status
+      - waived
     WithdrawalReceipt:
       type: object
       description: A request to receive returned items.
@@ -36586,7 +37207,7 @@ components:
           type: integer
           format: int32
           description: The units received; defaults to all. Any remainder becomes
-            a separate return.
+            another line.
           maximum: 999
           minimum: 1
         reason:
@@ -36674,10 +37295,24 @@ components:
       type: object
       description: An order's returns and return deadline.
       properties:
+        dispatched:
+          type: boolean
+          description: "Whether the order has left the shop, so that there are bottles\
+            \ to send back."
         lateRequestsUntil:
           type: string
           format: date-time
           description: Until when late requests are recorded; absent if `until` is.
+        returnable:
+          type: array
+          description: The items that are neither refunded nor in a return.
+          items:
+            $ref: "#/components/schemas/ReturnItem"
+        returns:
+          type: array
+          description: "The order's returns, oldest first."
+          items:
+            $ref: "#/components/schemas/ReturnView"
         statements:
           type: array
           description: The order's withdrawal statements; only for its customer and
@@ -36691,10 +37326,13 @@ components:
             pick-up is recorded.
         withdrawals:
           type: array
-          description: The order's returns.
+          description: The lines of all of these returns.
           items:
             $ref: "#/components/schemas/Withdrawal"
       required:
+      - dispatched
+      - returnable
+      - returns
       - withdrawals
     ZoneDraft:
       type: object
@@ -37238,6 +37876,7 @@ x-tagGroups:
   - Cancellation
   - Quote
   - Refund
+  - Return
   - Withdrawal
   - WithdrawalStatement
   - Replacement

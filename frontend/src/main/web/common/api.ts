@@ -44,6 +44,9 @@ export type Quote = Api["QuoteView"];
 export type Withdrawal = Api["Withdrawal"];
 export type WithdrawalReason = Withdrawal["reason"];
 export type Withdrawals = Api["Withdrawals"];
+export type Return = Api["ReturnView"];
+export type ReturnPart = Api["ReturnPart"];
+export type ReturnItem = Api["ReturnItem"];
 
 /** An invoice or a credit note. */
 export type Invoice = Api["InvoiceView"];

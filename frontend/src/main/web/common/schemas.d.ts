@@ -496,6 +496,9 @@ export interface paths {
         get: operations["replacementList"];
         post: operations["replacementPlace"];
     };
+    "/api/orders/{id}/returns": {
+        post: operations["returnRequest"];
+    };
     "/api/orders/{id}/reversal-hold": {
         delete: operations["moneyEntryReleaseReversalHold"];
     };
@@ -710,6 +713,21 @@ export interface paths {
     "/api/restock-subscriptions/unsubscribe": {
         get: operations["unsubscribeShowConfirmation"];
         post: operations["unsubscribeUnsubscribe"];
+    };
+    "/api/returns": {
+        get: operations["returnList"];
+    };
+    "/api/returns/{id}/cancellation": {
+        post: operations["returnCancel"];
+    };
+    "/api/returns/{id}/receipt": {
+        post: operations["returnReceive"];
+    };
+    "/api/returns/{id}/receipt/preview": {
+        post: operations["returnPreview"];
+    };
+    "/api/returns/{id}/rejection": {
+        post: operations["returnReject"];
     };
     "/api/sagas": {
         get: operations["sagaSearch"];
@@ -3062,6 +3080,10 @@ export interface components {
         NewReplacement: {
             lines: components["schemas"]["RequestedLine"][];
         };
+        NewReturn: {
+            lines: components["schemas"]["RequestedLine"][];
+            reason?: "CHANGED_MIND" | "DAMAGED" | "FAULTY" | "WRONG_WINE";
+        };
         NewSale: {
             arrivalsPerSecond?: number;
             ballot?: components["schemas"]["BallotForm"];
@@ -3564,6 +3586,10 @@ export interface components {
         };
         PageOfReplenishment: {
             content: components["schemas"]["Replenishment"][];
+            page: components["schemas"]["Page"];
+        };
+        PageOfReturnView: {
+            content: components["schemas"]["ReturnView"][];
             page: components["schemas"]["Page"];
         };
         PageOfRoleChange: {
@@ -4076,6 +4102,8 @@ export interface components {
         QuoteView: {
             deliveryCostAdded: number;
             discountLost: number;
+            lostSavings?: components["schemas"]["OrderSaving"][];
+            promoCodeDiscount?: number;
             promoCodeLost: number;
             refund: number;
             savingLost: number;
@@ -4111,6 +4139,18 @@ export interface components {
         };
         Receipt: {
             receipt: string;
+        };
+        ReceiptPreview: {
+            acceptable: boolean;
+            deductionMax: number;
+            deferred: number;
+            quote: components["schemas"]["QuoteView"];
+        };
+        ReceivedLine: {
+            id: string;
+            quantity?: number;
+            reason?: "CHANGED_MIND" | "DAMAGED" | "FAULTY" | "WRONG_WINE";
+            restock: boolean;
         };
         RecentAddress: {
             address: components["schemas"]["Address"];
@@ -4242,6 +4282,56 @@ export interface components {
         };
         RestockSubscription: {
             subscribed: boolean;
+        };
+        ReturnCancellation: {
+            lineIds: string[];
+        };
+        ReturnItem: {
+            caseId?: string;
+            caseName?: components["schemas"]["LocalizedText"];
+            name?: string;
+            nameDe?: string;
+            nameFr?: string;
+            nameKo?: string;
+            packSize?: number;
+            productId?: string;
+            quantity: number;
+            wines?: components["schemas"]["ReturnItemWine"][];
+        };
+        ReturnItemWine: {
+            name?: string;
+            nameDe?: string;
+            nameFr?: string;
+            nameKo?: string;
+            productId: string;
+            quantity: number;
+        };
+        ReturnPart: {
+            deduction: number;
+            items: components["schemas"]["ReturnItem"][];
+            lines: components["schemas"]["Withdrawal"][];
+            refundedInAdvance: boolean;
+            settledAt?: string;
+            status: "REQUESTED" | "REFUNDED" | "ENDED";
+            waived: number;
+        };
+        ReturnReceipt: {
+            close?: boolean;
+            deduction?: number;
+            lines: components["schemas"]["ReceivedLine"][];
+            message?: string;
+        };
+        ReturnRejection: {
+            lineIds: string[];
+            message?: string;
+        };
+        ReturnView: {
+            deferred: number;
+            dispatched: boolean;
+            id: string;
+            orderId: string;
+            parts: components["schemas"]["ReturnPart"][];
+            requestedAt: string;
         };
         ReviewGroup: {
             orders: components["schemas"]["ReviewedOrder"][];
@@ -5058,8 +5148,10 @@ export interface components {
             reason: "CHANGED_MIND" | "DAMAGED" | "FAULTY" | "WRONG_WINE";
             refundedInAdvance: boolean;
             requestedAt: string;
+            returnId: string;
             settledAt?: string;
             status: "REQUESTED" | "REFUNDED" | "ENDED";
+            waived: number;
         };
         WithdrawalReceipt: {
             deduction?: number;
@@ -5084,7 +5176,10 @@ export interface components {
             status: "OPEN" | "ACCEPTED" | "CLOSED";
         };
         Withdrawals: {
+            dispatched: boolean;
             lateRequestsUntil?: string;
+            returnable: components["schemas"]["ReturnItem"][];
+            returns: components["schemas"]["ReturnView"][];
             statements?: components["schemas"]["WithdrawalStatement"][];
             until?: string;
             withdrawals: components["schemas"]["Withdrawal"][];
@@ -8213,6 +8308,26 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    returnRequest: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewReturn"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["ReturnView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     moneyEntryReleaseReversalHold: {
         parameters: {
             path: {
@@ -9607,6 +9722,105 @@ export interface operations {
             200: {
                 content: {
                     "text/html": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    returnList: {
+        parameters: {
+            query?: {
+                dispatched?: boolean | null;
+                page?: number;
+                size?: number;
+                after?: string | null;
+                exactTotal?: boolean;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfReturnView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    returnCancel: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReturnCancellation"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ReturnView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    returnReceive: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReturnReceipt"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ReturnView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    returnPreview: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReturnReceipt"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ReceiptPreview"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    returnReject: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReturnRejection"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ReturnView"];
                 };
             };
             default: components["responses"]["Problem"];

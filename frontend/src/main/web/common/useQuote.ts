@@ -4,24 +4,18 @@ import { apiPath } from "./apiPath";
 import { retryWhileUnavailable } from "./postOnce";
 import { call, problemOf, type Problem } from "./session";
 
-type QuoteResult = { quote?: Quote; problem?: Problem };
+type Result<T> = { quote?: T; problem?: Problem };
 
 /**
- * Requests a quote for the order without some of its bottles. Returns an empty object
- * if `request` is undefined, and while the response has not arrived.
+ * Requests a quote whenever its key changes. Returns an empty object if there is no key, and while
+ * the response has not arrived.
  */
-export function useQuote(
-  order: Pick<Order, "id"> & Partial<Order>,
-  request: Api["NewQuote"] | undefined,
-): QuoteResult {
-  const key = request && JSON.stringify([order.id, order.total, order.status, request]);
-  const [result, setResult] = useState<QuoteResult & { key: string }>();
+export function useQuoted<T>(key: string | undefined, request: () => Promise<T>): Result<T> {
+  const [result, setResult] = useState<Result<T> & { key: string }>();
   useEffect(() => {
     if (!key) return;
     let isCurrent = true;
-    retryWhileUnavailable(() =>
-      call("POST", apiPath("/api/orders/{id}/quotes", { id: order.id }), { body: request }),
-    )
+    retryWhileUnavailable(request)
       .then(
         (quote) => ({ quote }),
         (error) => ({ problem: problemOf(error) }),
@@ -31,6 +25,15 @@ export function useQuote(
   }, [key]);
   return result && result.key === key ? result : {};
 }
+
+/** Requests a quote for the order without some of its bottles, unless `request` is undefined. */
+export const useQuote = (
+  order: Pick<Order, "id"> & Partial<Order>,
+  request: Api["NewQuote"] | undefined,
+): Result<Quote> =>
+  useQuoted(request && JSON.stringify([order.id, order.total, order.status, request]), () =>
+    call("POST", apiPath("/api/orders/{id}/quotes", { id: order.id }), { body: request! }),
+  );
 
 /** Whether the rest of a paid order would lose benefits that are worth as much as the bottles. */
 export const refundsNothing = ({ refund, discountLost, deliveryCostAdded }: Quote) =>

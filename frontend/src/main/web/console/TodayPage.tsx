@@ -120,11 +120,11 @@ const ToPack = ({ orders }: { orders: Today["inShop"] | undefined }) => (
 function ToDecide({ sales }: { sales: Sale[] | undefined }) {
   const pollInterval = every(15_000);
   const withdrawals = useLoaded(
-    apiPath("/api/withdrawals", { awaited: true, dispatched: true, size: 1 }),
+    apiPath("/api/returns", { dispatched: true, size: 1 }),
     pollInterval,
   );
   const withdrawalsInShop = useLoaded(
-    apiPath("/api/withdrawals", { awaited: true, dispatched: false, size: 1 }),
+    apiPath("/api/returns", { dispatched: false, size: 1 }),
     pollInterval,
   );
   const statements = useLoaded(

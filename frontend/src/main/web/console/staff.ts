@@ -19,7 +19,7 @@ const MENU = {
     packing: ["GET /api/today", "POST /api/orders/{id}/packing-slip"],
     deliveries: ["POST /api/orders/{id}/delivery"],
     pickup: ["GET /api/pickups"],
-    withdrawals: ["POST /api/withdrawals/{id}/receipt"],
+    withdrawals: ["POST /api/returns/{id}/receipt"],
     pos: ["GET /api/products/shortages"],
   },
   wines: {

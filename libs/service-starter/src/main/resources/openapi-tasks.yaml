@@ -10,7 +10,7 @@
 - name: Fulfilment
   tags: [Fulfilment, ShipmentImport]
 - name: Cancellations, returns and refunds
-  tags: [Cancellation, Quote, Refund, Withdrawal, WithdrawalStatement, Replacement, OpenRefund, Dispute]
+  tags: [Cancellation, Quote, Refund, Return, Withdrawal, WithdrawalStatement, Replacement, OpenRefund, Dispute]
 - name: Flash sale entries
   tags: [Entry, AllocationRequest, ReleaseReminder]
 - name: Flash sale management

@@ -35,7 +35,7 @@ import { Refunds } from "./Refunds";
 import { Replacements } from "./Replacements";
 import { needsStaff, SagaActions } from "./SagaActions";
 import { StaffActions } from "./StaffActions";
-import { Withdrawals } from "./Withdrawals";
+import { Returns } from "./Returns";
 import { orderTexts } from "../../messages/later";
 
 const GONE_OUT: OrderStatus[] = ["COLLECTED", "SHIPPING", "DELIVERED"];
@@ -135,7 +135,7 @@ export function OrderPage({ id }: { id: string }) {
       {it && needsStaff(it) && sagaActions}
       {may("payments") && <Disputes order={order.data} />}
       <MoneyEntries order={order.data} reload={reload} />
-      <Withdrawals withdrawals={withdrawals} isInShop={!hasLeft} reload={reload} />
+      <Returns of={loadedWithdrawals.data?.returns ?? []} reload={reload} />
       <Refunds orderId={id} refunds={refunds.data ?? []} reload={reload} />
       {may("invoices") && <OrderInvoices order={order.data} />}
       <Replacements orders={replacements.data ?? []} />

@@ -4,7 +4,7 @@ import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { money } from "../../common/format";
 import { postOnce } from "../../common/postOnce";
-import { useQuote } from "../../common/useQuote";
+import { refundsNothing, useQuote } from "../../common/useQuote";
 import { WithdrawalReasonField } from "../../common/WithdrawalReasonField";
 import { Action } from "../Action";
 import { CustomerMessage, Reason } from "../Board";
@@ -13,6 +13,7 @@ import { text } from "../text";
 import { useTitles } from "./lineTitles";
 import { RestockChoice } from "./RestockChoice";
 import { useUnitFields } from "./useUnitFields";
+import { Withheld } from "./Withheld";
 
 type Props = { order: Order; withdrawals: Withdrawal[]; reload: () => Promise<void> };
 
@@ -44,8 +45,7 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
   const isEnd = isAll && ["PREPARING", "READY"].includes(order.status);
   const otherAmount = input && !isEnd ? amountOf(input) : undefined;
   const amount = otherAmount ?? quote?.refund;
-  const repriced =
-    quote && otherAmount === undefined ? quote.discountLost + quote.deliveryCostAdded : 0;
+  const quoted = otherAmount === undefined ? quote : undefined;
 
   const refund = async ({ reason = "", message, restock, amountFor }: Record<string, string>) => {
     const { amount: sum } = await postOnce(apiPath("/api/orders/{id}/refunds", { id: order.id }), {
@@ -121,8 +121,8 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
       {amount !== undefined && (
         <ul class="preview">
           <li>{text.customerGets({ amount: money(amount) })}</li>
-          {repriced > 0 && <li>{text.repriced({ amount: money(repriced) })}</li>}
-          {repriced > 0 && amount === 0 && !isEnd && <li>{text.nothingToRefund}</li>}
+          {quoted && <Withheld of={quoted} />}
+          {quoted && refundsNothing(quoted) && !isEnd && <li>{text.nothingToRefund}</li>}
           {isEnd && <li>{text.orderEnds}</li>}
         </ul>
       )}

@@ -18,9 +18,8 @@ import { IncludedVat } from "../IncludedVat";
 import { CancelCaseButton } from "./CancelCaseButton";
 import { CancelLineButton } from "./CancelLineButton";
 import { hasEnded } from "../../common/orderFacts";
-import { LineWithdrawal, useWithdrawals } from "./LineWithdrawal";
 import { Invoices } from "./Invoices";
-import { OrderWithdrawal } from "./OrderWithdrawal";
+import { OrderReturns } from "./OrderReturns";
 import { OrderAgain } from "./OrderAgain";
 import { OrderedCase } from "./OrderedCase";
 import type { OrderProps } from "./OrderProps";
@@ -37,20 +36,14 @@ export function OrderSummary({
   refunds,
 }: OrderProps & { wines: Wine[]; refunds: Refund[] }) {
   const text = orderTexts.order;
-  const withdrawals = useWithdrawals(order);
-  const isReturnOwed = withdrawals.data?.withdrawals.some((it) => it.refundedInAdvance);
   const canCancelLines = can(order.actions.cancelItems);
   const { cases, singles } = boughtItemsOf(order);
   // The actions on a wine cover all its bottles. They are with its singles, or else its first case.
   const linesWithActions = [...singles, ...cases.flatMap((it) => it.wines)];
   const actionsOf = (line: BoughtLine) =>
     line.kept &&
-    line === linesWithActions.find((it) => it.kept === line.kept) && (
-      <>
-        {canCancelLines && <CancelLineButton order={order} reload={reload} line={line.kept} />}
-        <LineWithdrawal order={order} reload={reload} line={line.kept} of={withdrawals} />
-      </>
-    );
+    line === linesWithActions.find((it) => it.kept === line.kept) &&
+    canCancelLines && <CancelLineButton order={order} reload={reload} line={line.kept} />;
   return (
     <aside class="stack" aria-label={text.summary}>
       <ul class="stack">
@@ -68,8 +61,7 @@ export function OrderSummary({
       {canCancelLines && !!order.minimumBottles && (
         <p class="soft">{offerTexts.keepsMinimum({ count: order.minimumBottles })}</p>
       )}
-      <OrderWithdrawal order={order} reload={reload} of={withdrawals} />
-      {isReturnOwed && <p class="notice">{orderTexts.withdrawal.refundedInAdvance}</p>}
+      <OrderReturns order={order} reload={reload} />
       {order.replaces && (
         <p class="notice">
           {text.replacement} <a href={`/orders/${order.replaces}`}>{text.replaced}</a>

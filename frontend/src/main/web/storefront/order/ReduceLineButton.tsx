@@ -2,11 +2,12 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { messages } from "../../messages";
 import { delivery, orderTexts } from "../../messages/later";
-import type { Order, OrderLine, Quote, WithdrawalReason } from "../../common/api";
+import type { Order, OrderLine, Quote } from "../../common/api";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
 import { Field } from "../../common/Field";
 import { money } from "../../common/format";
+import { localized } from "../../common/language";
 import { useQuote } from "../../common/useQuote";
 
 type Props = {
@@ -17,22 +18,17 @@ type Props = {
   /** The number that the dialog starts with. */
   initial: number;
   label: string;
-  confirm?: string;
   class?: string;
   title: string;
   cancelLabel: string;
-  /** Why the units are returned. A cancellation has no reason. */
-  withdrawalReason?: WithdrawalReason;
-  /** Further fields of the dialog. */
-  fields?: ComponentChildren;
-  isPossible?: (quote: Quote) => boolean;
+  isPossible: (quote: Quote) => boolean;
   action: (units: { productId: string; quantity: number }) => Promise<unknown>;
   /** Renders an explanation of the consequences, using the amounts in the quote. */
   children: (quote: Quote) => ComponentChildren;
 };
 
 /**
- * Lets the customer cancel or return units of a line. Its dialog first says what that does to the
+ * Lets the customer cancel units of a line. Its dialog first says what that does to the
  * discounts, to the delivery cost and to the money.
  */
 export function ReduceLineButton({
@@ -40,8 +36,6 @@ export function ReduceLineButton({
   line,
   max,
   initial,
-  withdrawalReason,
-  fields,
   isPossible,
   action,
   children,
@@ -50,11 +44,8 @@ export function ReduceLineButton({
   const [input, setInput] = useState<string>();
   const units = { productId: line.productId, quantity: Number(input) };
   const isValid = Number.isInteger(units.quantity) && units.quantity >= 1 && units.quantity <= max;
-  const { quote, problem } = useQuote(
-    order,
-    isValid ? { lines: [units], ...(withdrawalReason && { withdrawalReason }) } : undefined,
-  );
-  const isRefused = !!quote && isPossible?.(quote) === false;
+  const { quote, problem } = useQuote(order, isValid ? { lines: [units] } : undefined);
+  const isRefused = !!quote && !isPossible(quote);
 
   return (
     <ConfirmButton
@@ -80,7 +71,6 @@ export function ReduceLineButton({
           required
         />
       )}
-      {fields}
       <div class="stack" role="status">
         {quote && <LostTerms order={order} quote={quote} isRefused={isRefused} />}
         {quote && children(quote)}
@@ -111,11 +101,20 @@ export function LostTerms({
     amount > 0 && <p class="notice warning">{isRefused ? reason : withAmount}</p>;
   return (
     <>
-      {warning(savingLost, text.wouldLoseSaving, text.losesSaving({ discount: money(savingLost) }))}
+      {warning(
+        savingLost,
+        text.wouldLoseSaving,
+        [
+          ...(quote.lostSavings ?? []).map((it) =>
+            text.losesSaving({ name: localized(it.name), discount: money(it.amount) }),
+          ),
+          text.costMore({ amount: money(savingLost) }),
+        ].join(" "),
+      )}
       {warning(
         promoCodeLost,
         text.wouldLosePromoCode,
-        text.losesPromoCode({ discount: money(promoCodeLost) }),
+        `${text.losesPromoCode({ discount: money(quote.promoCodeDiscount ?? promoCodeLost) })} ${text.costMore({ amount: money(promoCodeLost) })}`,
       )}
       {warning(
         deliveryCostAdded,

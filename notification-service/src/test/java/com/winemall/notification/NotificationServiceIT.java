@@ -494,6 +494,7 @@ class NotificationServiceIT {
                                 DUE,
                                 null,
                                 null,
+                                null,
                                 null))
                 .forEach(ORDERS::send);
 

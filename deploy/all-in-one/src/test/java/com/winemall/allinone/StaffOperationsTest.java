@@ -22,7 +22,7 @@ class StaffOperationsTest {
             """
             bank-statements bank-transfers/{confirmations|dismissals} bank-transfers/*/{assignment|dismissal}
             payments/refunds/*/{retry|settlement} withdrawals/*/{receipt|rejection} shipments/imports
-            withdrawal-statements/*/acceptance
+            withdrawal-statements/*/acceptance returns/*/{receipt|rejection}
             users/imports customer-groups/* customer-groups/*/{members|claim-links}
             staff staff/* staff/*/two-factor notifications/*/resend notifications/suppressions/*/lift
             audit/findings/*/{acknowledgement|repairs} dead-letters/*/{discard|redrive}

@@ -84,6 +84,7 @@ class Routes {
                 "/api/fulfilment",
                 "/api/pickups",
                 "/api/offline-payments",
+                "/api/returns/**",
                 "/api/withdrawals/**",
                 "/api/withdrawal-statements/**");
         add(ORDER_SERVICE, ORDINARY, "/api/addresses/**", "/api/carriers", "/api/holiday");

@@ -21,6 +21,14 @@ public record OrderLine(
         this(productId, quantity, null);
     }
 
+    /// Returns the units of a wine in all of these lines.
+    public static int quantityOf(ProductId wine, List<OrderLine> lines) {
+        return lines.stream()
+                .filter(it -> it.productId.equals(wine))
+                .mapToInt(OrderLine::quantity)
+                .sum();
+    }
+
     /// Returns the sale from whose allotment an order draws a wine, or null for the catalogue.
     ///
     /// @param saleId the sale ID of the order that has these lines

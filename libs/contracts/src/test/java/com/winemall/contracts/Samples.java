@@ -516,12 +516,13 @@ final class Samples {
                         AT,
                         null,
                         null,
+                        null,
                         null));
         add(
                 Topics.ORDER_EVENTS,
                 "bare",
                 new OrderEvent.WithdrawalEnded(
-                        ORDER, 7, CUSTOMER, returned, false, null, AT, null, null, null));
+                        ORDER, 7, CUSTOMER, returned, false, null, AT, null, null, null, null));
         add(
                 Topics.ORDER_EVENTS,
                 "repriced",
@@ -549,7 +550,8 @@ final class Samples {
                         AT,
                         true,
                         new Repricing(45_000, 0, 0),
-                        555_000L));
+                        555_000L,
+                        List.of(returned)));
         add(Topics.ORDER_EVENTS, new ShipmentUndone(ORDER, 7, CUSTOMER, AT));
         add(Topics.ORDER_EVENTS, new OrderDelivered(ORDER, 7, CUSTOMER, AT));
         add(
@@ -583,6 +585,8 @@ final class Samples {
                         null,
                         null,
                         null,
+                        null,
+                        null,
                         null));
         add(
                 Topics.ORDER_EVENTS,
@@ -598,6 +602,8 @@ final class Samples {
                         true,
                         PRICED_LINES,
                         List.of(),
+                        null,
+                        null,
                         null,
                         null,
                         null,
@@ -1118,6 +1124,8 @@ final class Samples {
                         null,
                         null,
                         null,
+                        null,
+                        null,
                         null));
     }
 
@@ -1185,7 +1193,14 @@ final class Samples {
                         3_000L,
                         2_000L,
                         PRICED_LINES,
-                        new Repricing(45_000, 0, 0)));
+                        new Repricing(
+                                40_000,
+                                5_000,
+                                0,
+                                List.of(new NamedSaving(LocalizedText.of("Any twelve"), 60_000)),
+                                9_000L),
+                        PRICED_LINES,
+                        PRICED_LINES));
         add(
                 Topics.ORDER_EVENTS,
                 "extended",

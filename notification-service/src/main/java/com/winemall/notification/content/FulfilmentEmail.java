@@ -98,6 +98,7 @@ public sealed interface FulfilmentEmail extends EmailContent.AboutOrder {
     /// @param message the reason that staff wrote for the customer
     /// @param received true if staff have taken the wine back, and no refund is due
     /// @param deduction the amount that staff withheld
+    /// @param moreLines the other items that have ended with it
     record WithdrawalEnded(
             OrderId orderId,
             Line line,
@@ -105,6 +106,7 @@ public sealed interface FulfilmentEmail extends EmailContent.AboutOrder {
             @Personal @Nullable String message,
             @Nullable Boolean received,
             @Nullable RepricingReasons repricing,
-            @Nullable Amount deduction)
+            @Nullable Amount deduction,
+            @Nullable List<Line> moreLines)
             implements FulfilmentEmail {}
 }

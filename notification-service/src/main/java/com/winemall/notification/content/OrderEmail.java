@@ -294,6 +294,11 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
     /// @param delivery the part of the amount that is for the delivery
     /// @param bought the wines that were paid for
     /// @param repricing the reasons for `repriced`
+    /// @param awaited the wines that the customer has yet to return
+    /// @param notReceived the wines that were missing from a return that is now closed
+    /// @param invoiceNumber the number of the enclosed credit note; null if there is none, or it
+    ///   was not ready in time
+    /// @param attachedInvoice the ID of that credit note, as in [InvoiceIssued]
     record OrderRefunded(
             OrderId orderId,
             Amount amount,
@@ -305,7 +310,11 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
             @Nullable Amount deduction,
             @Nullable Amount delivery,
             List<Line> bought,
-            @Nullable RepricingReasons repricing)
+            @Nullable RepricingReasons repricing,
+            @Nullable List<Line> awaited,
+            @Nullable List<Line> notReceived,
+            @Nullable String invoiceNumber,
+            @Nullable UUID attachedInvoice)
             implements OrderEmail {}
 
     /// A refund that an [OrderRefunded] has confirmed did not reach the customer.

@@ -72,9 +72,22 @@ public record Email(
             return new Schedule(start.plus(CHECKOUT.compareTo(half) < 0 ? CHECKOUT : half), null);
         }
 
-        /// Schedules an order confirmation that waits for its invoice, whose arrival makes it due.
+        /// Schedules an email that waits for its invoice or credit note, whose arrival makes it
+        /// due.
         public static Schedule afterInvoicing(Instant now) {
             return new Schedule(now.plus(INVOICING), null);
+        }
+
+        /// Schedules the email of an enclosed document. The sender cancels it once the confirmation
+        /// of the order or the refund has delivered the document (ADR 11).
+        public static Schedule asFallback(Instant now) {
+            return new Schedule(now.plus(Duration.ofMinutes(5)), null);
+        }
+
+        /// Schedules the email of a document that corrects an invoice. It may have overtaken the
+        /// event of its refund, which has another consumer.
+        public static Schedule afterRefundEvent(Instant now) {
+            return new Schedule(now.plusSeconds(3), null);
         }
 
         /// Schedules an email for when an order that was paid in the store would have been handed

@@ -4,6 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.EmailKind;
@@ -94,6 +95,53 @@ public class UnsentEmailRepository {
                 .param("now", utc(now))
                 .query(RecordMapper.column(UUID.class))
                 .set();
+    }
+
+    /// Adds each credit note whose own email is still queued to the queued email about a refund of
+    /// its amount, and makes that due. Call it after enqueuing either, because they arrive in any
+    /// order. Notes and refunds of equal amounts are paired in sequence.
+    public void encloseCreditNotes(List<OrderId> orders, Instant now) {
+        if (orders.isEmpty()) {
+            return;
+        }
+        jdbc.sql(
+                        """
+                        with of_order as (
+                            select email.id, kind, content, left(cause, 36) as order_id,
+                                   attempts = 0 and status in ('WAITING_FOR_ADDRESS', 'PENDING') as is_queued
+                            from unnest(:orders::text[]) as changed (id)
+                            join email on cause between changed.id and changed.id || '/z'
+                            where kind in ('ORDER_REFUNDED', 'INVOICE_ISSUED')),
+                        note as (
+                            select id, order_id, content, content ->> 'total' as amount,
+                                   row_number() over (partition by order_id, content ->> 'total' order by id) as place
+                            from of_order own
+                            where is_queued and content ->> 'creditNote' = 'true'
+                              and not exists (select from of_order
+                                              where content ->> 'invoiceNumber' = own.content ->> 'number')),
+                        refund as (
+                            select id, order_id, content ->> 'amount' as amount,
+                                   row_number() over (partition by order_id, content ->> 'amount' order by id) as place
+                            from of_order
+                            where is_queued and kind = 'ORDER_REFUNDED' and content ->> 'invoiceNumber' is null),
+                        enclosed as (
+                            update email
+                            set content = (email.content::jsonb || jsonb_build_object(
+                                    'invoiceNumber', note.content ->> 'number',
+                                    'attachedInvoice', note.content ->> 'attachedInvoice'))::json,
+                                due_at = least(due_at, :now),
+                                first_due_at = least(first_due_at, :now)
+                            from refund join note using (order_id, amount, place)
+                            where email.id = refund.id and attempts = 0
+                            returning note.id)
+                        update email
+                        set due_at = :fallbackAt, first_due_at = :fallbackAt
+                        where id in (select id from enclosed) and attempts = 0
+                        """)
+                .param("orders", texts(orders.stream().distinct().toList(), id -> id))
+                .param("now", utc(now))
+                .param("fallbackAt", utc(Email.Schedule.asFallback(now).dueAt()))
+                .update();
     }
 
     /// Deletes those of these emails that still wait. Unlike cancelling them, this leaves room for

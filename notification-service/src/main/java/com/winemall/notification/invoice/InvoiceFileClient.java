@@ -42,6 +42,11 @@ class InvoiceFileClient implements AttachmentClient {
             var paid = JsonMapper.shared().readValue(email.content(), OrderEmail.OrderPaid.class);
             return attachment(paid.attachedInvoice(), paid.invoiceNumber());
         }
+        if (email.kind() == EmailKind.ORDER_REFUNDED) {
+            var refund =
+                    JsonMapper.shared().readValue(email.content(), OrderEmail.OrderRefunded.class);
+            return attachment(refund.attachedInvoice(), refund.invoiceNumber());
+        }
         if (email.kind() == EmailKind.INVOICE_ISSUED) {
             var invoice =
                     JsonMapper.shared().readValue(email.content(), OrderEmail.InvoiceIssued.class);

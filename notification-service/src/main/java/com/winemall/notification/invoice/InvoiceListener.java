@@ -15,18 +15,16 @@ import com.winemall.notification.email.UnsentEmailRepository;
 import com.winemall.notification.webhook.InvoiceWebhookPublisher;
 import com.winemall.starter.messaging.PollMode;
 import java.time.Clock;
-import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Writes an email and a webhook for each invoice and credit note.
 @Component
 class InvoiceListener extends EmailListener<InvoiceIssued> {
-
-    /// The email of an enclosed invoice is only a fallback. The sender cancels it once the
-    /// confirmation has delivered the invoice (ADR 11).
-    private static final Duration FALLBACK_DELAY = Duration.ofMinutes(5);
 
     private final EmailRepository emails;
     private final UnsentEmailRepository unsent;
@@ -64,11 +62,22 @@ class InvoiceListener extends EmailListener<InvoiceIssued> {
         var enclosed =
                 unsent.encloseInConfirmations(
                         invoices.stream().filter(it -> it.corrects() == null).toList(), now);
-        var fallback = new Email.Schedule(now.plus(FALLBACK_DELAY), null);
         emails.enqueue(
+                invoices.stream().map(it -> email(it, scheduleOf(it, enclosed, now))).toList());
+        unsent.encloseCreditNotes(
                 invoices.stream()
-                        .map(it -> email(it, enclosed.contains(it.invoiceId()) ? fallback : null))
-                        .toList());
+                        .filter(it -> it.kind() == InvoiceKind.CREDIT_NOTE)
+                        .map(InvoiceIssued::orderId)
+                        .toList(),
+                now);
+    }
+
+    private static Email.@Nullable Schedule scheduleOf(
+            InvoiceIssued invoice, Set<UUID> enclosed, Instant now) {
+        if (enclosed.contains(invoice.invoiceId())) {
+            return Email.Schedule.asFallback(now);
+        }
+        return invoice.corrects() == null ? null : Email.Schedule.afterRefundEvent(now);
     }
 
     /// The cause begins with the order's id, so that staff find the email among those of the order.

@@ -63,7 +63,7 @@ class CustomerOrderEmailScheduler {
     }
 
     private Email.@Nullable Schedule scheduleOf(OrderEvent event) {
-        if (event instanceof OrderEvent.OrderPaid paid && awaitsInvoice(paid)) {
+        if (awaitsDocument(event)) {
             return Email.Schedule.afterInvoicing(clock.instant());
         }
         // A customer who pays online has often changed the order at checkout, and is about to pay.
@@ -74,9 +74,14 @@ class CustomerOrderEmailScheduler {
                 : null;
     }
 
-    private boolean awaitsInvoice(OrderEvent.OrderPaid paid) {
-        boolean isFirstPayment = paid.repeated() == null;
-        return currentSettings.get().invoices().enabled() && paid.total() > 0 && isFirstPayment;
+    /// Returns whether the event's email should enclose an invoice or a credit note.
+    private boolean awaitsDocument(OrderEvent event) {
+        boolean isFirstPayment =
+                event instanceof OrderEvent.OrderPaid paid
+                        && paid.total() > 0
+                        && paid.repeated() == null;
+        return (isFirstPayment || event instanceof OrderEvent.OrderRefunded)
+                && currentSettings.get().invoices().enabled();
     }
 
     static Optional<Instant> onlineDeadline(OrderEvent.PaymentRequestRevised request) {

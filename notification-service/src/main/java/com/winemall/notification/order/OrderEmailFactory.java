@@ -61,7 +61,11 @@ final class OrderEmailFactory {
                                     amountIfAny(it.deduction()),
                                     amountIfAny(it.delivery()),
                                     lines(Objects.requireNonNullElse(it.bought(), List.of())),
-                                    RepricingReasons.of(it.repricing())));
+                                    RepricingReasons.of(it.repricing()),
+                                    linesIfAny(it.awaited()),
+                                    linesIfAny(it.notReceived()),
+                                    null,
+                                    null));
             case OrderEvent.RefundFailed it -> refundReturned(it);
             case OrderEvent.OrderShipped it ->
                     new ToCustomer(
@@ -107,7 +111,7 @@ final class OrderEmailFactory {
                                             : null,
                                     amountIfAny(it.refund()),
                                     RepricingReasons.of(it.repricing()),
-                                    it.moreLines() == null ? null : lines(it.moreLines()),
+                                    linesIfAny(it.moreLines()),
                                     it.inShop()));
             case OrderEvent.WithdrawalEnded it ->
                     new ToCustomer(
@@ -119,7 +123,8 @@ final class OrderEmailFactory {
                                     it.message(),
                                     it.received(),
                                     RepricingReasons.of(it.repricing()),
-                                    amountIfAny(it.deduction())));
+                                    amountIfAny(it.deduction()),
+                                    linesIfAny(it.moreLines())));
             case OrderEvent.OrderReady it -> new ToCustomer(it.customerId(), ready(it, false));
             case OrderEvent.OrderCollected it ->
                     new ToCustomer(
@@ -319,6 +324,10 @@ final class OrderEmailFactory {
     private static Line line(PricedLine line) {
         return new Line(
                 line.title(), new Amount(line.unitPrice()), line.quantity(), line.packSize());
+    }
+
+    private static @Nullable List<Line> linesIfAny(@Nullable List<PricedLine> lines) {
+        return lines == null ? null : lines(lines);
     }
 
     private static @Nullable Amount amountIfAny(@Nullable Long units) {

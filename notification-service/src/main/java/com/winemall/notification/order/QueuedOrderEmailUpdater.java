@@ -7,6 +7,8 @@ import com.winemall.contracts.order.OrderEvent;
 import com.winemall.notification.email.EmailRepository;
 import com.winemall.notification.email.OrderRecipientRepository;
 import com.winemall.notification.email.OrderReminderRepository;
+import com.winemall.notification.email.UnsentEmailRepository;
+import java.time.Clock;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,16 +27,22 @@ class QueuedOrderEmailUpdater {
     private final OrderReminderRepository reminders;
     private final OrderRecipientRepository orderRecipients;
     private final CustomerOrderEmailScheduler customerEmails;
+    private final UnsentEmailRepository unsent;
+    private final Clock clock;
 
     QueuedOrderEmailUpdater(
             EmailRepository emails,
             OrderReminderRepository reminders,
             OrderRecipientRepository orderRecipients,
-            CustomerOrderEmailScheduler customerEmails) {
+            CustomerOrderEmailScheduler customerEmails,
+            UnsentEmailRepository unsent,
+            Clock clock) {
         this.emails = emails;
         this.reminders = reminders;
         this.orderRecipients = orderRecipients;
         this.customerEmails = customerEmails;
+        this.unsent = unsent;
+        this.clock = clock;
     }
 
     /// Call this before the emails of these events are enqueued.
@@ -52,6 +60,11 @@ class QueuedOrderEmailUpdater {
     /// Call this after the emails of these events are enqueued, because it changes them too.
     void reschedule(List<OrderEvent> events) {
         only(OrderEvent.PickupStoreRelocated.class, events).forEach(reminders::moveStore);
+        unsent.encloseCreditNotes(
+                only(OrderEvent.OrderRefunded.class, events).stream()
+                        .map(OrderEvent::orderId)
+                        .toList(),
+                clock.instant());
         replaceReminders(only(OrderEvent.PaymentMethodChosen.class, events));
         only(OrderEvent.PaymentRequestRevised.class, events).forEach(reminders::reviseAmount);
         reminders.postponePaymentRequests(only(OrderEvent.PaymentPageOpened.class, events));

@@ -49,10 +49,11 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     private static final Duration SLOTS_AHEAD = Duration.ofMillis(500);
 
     /// The SQL expression for the `content` of an email to an unconfirmed address. An order
-    /// confirmation and an invoice follow a captured payment, unless the order was free.
+    /// confirmation, a refund and an invoice follow a captured payment, unless the order was free.
     private static final String WITHOUT_CUSTOMER_INPUT =
             """
-            case when kind in ('ORDER_PAID', 'INVOICE_ISSUED') and content ->> 'total' <> '0'
+            case when kind = 'ORDER_REFUNDED'
+                      or (kind in ('ORDER_PAID', 'INVOICE_ISSUED') and content ->> 'total' <> '0')
                  then content
                  else (content::jsonb - 'deliveryAddress' - 'attachedInvoice'
                                       #- '{contract,deliveryAddress}')::json
@@ -150,7 +151,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                     claim = case due.status when 'SENDING' then gen_random_uuid() end,
                     attempts = m.attempts
                                + case due.status when 'SENDING' then 1 else 0 end,
-                    content = case when m.kind = 'ORDER_PAID' and m.attempts > 0
+                    content = case when m.kind in ('ORDER_PAID', 'ORDER_REFUNDED') and m.attempts > 0
                         then (m.content::jsonb - 'invoiceNumber' - 'attachedInvoice')::json
                         else m.content end,
                     last_error = coalesce(due.suppressed_because, m.last_error),
@@ -192,16 +193,16 @@ class EmailClaimRepository implements RetentionPolicyProvider {
             """;
 
     /// Cancels the separate emails of the invoices that `finished` confirmations have delivered.
-    /// One that is locked is being claimed or dropped anyway.
+    /// Their causes begin with the order ID. One that is locked is being claimed or dropped anyway.
     private static final String CANCEL_ENCLOSED_INVOICES =
             """
             update email
-            set status = 'WITHDRAWN', last_error = 'sent with the order confirmation'
+            set status = 'WITHDRAWN', last_error = 'sent with the confirmation'
             where id = any(array(
                 select fallback.id
                 from finished,
                      lateral (select id, status from email
-                              where cause between finished.cause and finished.cause || '/z'
+                              where cause between left(finished.cause, 36) and left(finished.cause, 36) || '/z'
                                 and kind = 'INVOICE_ISSUED' and content ->> 'number' = invoice
                               limit 1
                               for no key update skip locked) as fallback
@@ -423,7 +424,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                             join locked using (id)
                             where m.id = attempt.id and m.claim = attempt.claim
                             returning m.id, m.cause,
-                                      case when m.kind = 'ORDER_PAID' and m.status = 'SENT'
+                                      case when m.kind in ('ORDER_PAID', 'ORDER_REFUNDED') and m.status = 'SENT'
                                            then m.content ->> 'invoiceNumber' end as invoice),
                         enclosed as (%s)
                         select id from finished

@@ -78,6 +78,10 @@ public final class SomeEmails {
                 null,
                 null,
                 List.of(),
+                null,
+                null,
+                null,
+                null,
                 null);
     }
 

@@ -13,12 +13,14 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.contracts.order.InvoiceKind;
+import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.notification.NotificationTest;
 import com.winemall.notification.content.Amount;
+import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.OrderEmail;
 import com.winemall.notification.email.Addressee;
 import com.winemall.notification.email.Email;
@@ -205,6 +207,78 @@ class InvoiceEmailsIT {
         assertThat(awaitEmails(2).getLast().attachments()).hasSize(1);
     }
 
+    @Test
+    void refunds_of_the_same_amount_each_bring_their_own_credit_note_in_one_email() {
+        saveCustomer(1, true);
+        queueRefund(8);
+        queueRefund(9);
+
+        issue("F 8", "F 7");
+        issue("F 9", "F 7");
+
+        assertThat(awaitEmails(2))
+                .allMatch(it -> it.text().contains("We have issued a refund"))
+                .flatExtracting(it -> it.attachments().findValuesAsString("FileName"))
+                .containsExactlyInAnyOrder("F-8.pdf", "F-9.pdf");
+        awaitStatuses(
+                EmailStatus.SENT, EmailStatus.SENT, EmailStatus.WITHDRAWN, EmailStatus.WITHDRAWN);
+    }
+
+    @Test
+    void a_credit_note_that_has_overtaken_its_refund_is_enclosed_too() {
+        saveCustomer(1, false);
+        var note =
+                new OrderEmail.InvoiceIssued(
+                        order, "F 8", true, new Amount(90_000), "F 7", UUID.randomUUID());
+        SERVICES.invoices.put(note.attachedInvoice(), PDF);
+        queue(order + "/invoice/" + note.attachedInvoice(), note);
+
+        ORDERS.send(
+                new OrderEvent.OrderRefunded(
+                        order,
+                        8,
+                        customer,
+                        90_000,
+                        TestClock.now(),
+                        null,
+                        null,
+                        true,
+                        List.of(),
+                        List.of(),
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null));
+
+        assertThat(awaitEmails(1).getFirst().text())
+                .contains("We have issued a refund", "credit note F 8 is attached");
+        awaitStatuses(EmailStatus.SENT, EmailStatus.WITHDRAWN);
+    }
+
+    private void queueRefund(long version) {
+        queue(
+                order + "/" + version,
+                new OrderEmail.OrderRefunded(
+                        order,
+                        new Amount(90_000),
+                        null,
+                        null,
+                        List.of(),
+                        List.of(),
+                        null,
+                        null,
+                        null,
+                        List.of(),
+                        null,
+                        null,
+                        null,
+                        null,
+                        null));
+    }
+
     private void queueConfirmation() {
         var now = TestClock.now();
         var contract =
@@ -223,17 +297,14 @@ class InvoiceEmailsIT {
                         null,
                         null);
         var paid = new OrderEmail.OrderPaid(order, 1, new Amount(90_000), now, contract);
+        queue(order.toString(), paid);
+    }
+
+    private void queue(String cause, EmailContent content) {
         var to = new Addressee.Customer(customer);
-        var tomorrow = new Email.Schedule(now.plus(Duration.ofDays(1)), null);
+        var tomorrow = new Email.Schedule(TestClock.now().plus(Duration.ofDays(1)), null);
         emailRepository.enqueue(
-                List.of(
-                        new Email(
-                                emailRepository.newId(),
-                                order.toString(),
-                                null,
-                                to,
-                                paid,
-                                tomorrow)));
+                List.of(new Email(emailRepository.newId(), cause, null, to, content, tomorrow)));
     }
 
     private void awaitStatuses(EmailStatus... statuses) {

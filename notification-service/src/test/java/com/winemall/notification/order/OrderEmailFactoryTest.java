@@ -243,7 +243,8 @@ class OrderEmailFactoryTest {
                         OrderEmailFactory.emailOf(
                                 new OrderRefunded(
                                         order, 6, customer, 90_000, NOW, null, null, false,
-                                        List.of(), List.of(), null, null, null, null, null)))
+                                        List.of(), List.of(), null, null, null, null, null, null,
+                                        null)))
                 .isEqualTo(
                         new OrderEmailFactory.ToCustomer(
                                 customer,
@@ -258,6 +259,10 @@ class OrderEmailFactoryTest {
                                         null,
                                         null,
                                         List.of(),
+                                        null,
+                                        null,
+                                        null,
+                                        null,
                                         null)));
         assertThat(
                         OrderEmailFactory.emailOf(

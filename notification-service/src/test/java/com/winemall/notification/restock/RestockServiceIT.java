@@ -689,7 +689,7 @@ class RestockServiceIT {
         ORDERS.send(
                 new OrderRefunded(
                         order, 8, jane, 170_000, now, null, null, false, List.of(), List.of(), null,
-                        null, null, null, null));
+                        null, null, null, null, null, null));
 
         awaitEmails(jane, "ORDER_REFUNDED", 1);
         awaitEmails(jane, "ORDER_SHIPPED", 1);

@@ -17,6 +17,7 @@ import com.winemall.contracts.Shortage;
 import com.winemall.contracts.Units;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.order.WithdrawalReason;
+import com.winemall.contracts.pricing.NamedSaving;
 import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.contracts.pricing.PromoCodeProblem;
 import com.winemall.contracts.pricing.Repricing;
@@ -93,8 +94,10 @@ class MustacheEmailRendererTest {
                         null);
         var rejected =
                 new FulfilmentEmail.WithdrawalEnded(
-                        ORDER, line, true, "It was opened.", null, null, null);
-        var kept = new FulfilmentEmail.WithdrawalEnded(ORDER, line, false, null, null, null, null);
+                        ORDER, line, true, "It was opened.", null, null, null, null);
+        var kept =
+                new FulfilmentEmail.WithdrawalEnded(
+                        ORDER, line, false, null, null, null, null, null);
 
         assertThat(write(confirmed, JANE).text())
                 .contains("Wine: Barolo, 2 cases of 6 bottles")
@@ -1170,10 +1173,10 @@ class MustacheEmailRendererTest {
                                 ORDER, "CJ", false, List.of(new Parcel("1", null)), lines),
                         new OrderEmail.OrderRefunded(
                                 ORDER, price, null, null, lines, List.of(), null, null, null,
-                                List.of(), null),
+                                List.of(), null, null, null, null, null),
                         new OrderEmail.OrderRefunded(
                                 ORDER, price, null, null, List.of(), lines, null, null, null,
-                                List.of(), null),
+                                List.of(), null, null, null, null, null),
                         new StaffEmail.NewOrder(ORDER, price, lines, null, true),
                         new OutOfStock(ORDER, List.of(new Shortage(WINE, title, 3, 1))),
                         new NoticeEmail.Restock(WINE, title, 3),
@@ -1235,7 +1238,11 @@ class MustacheEmailRendererTest {
                         new Amount(5_000),
                         null,
                         List.of(),
-                        RepricingReasons.of(new Repricing(3_000, 0, 0)));
+                        RepricingReasons.of(new Repricing(3_000, 0, 0)),
+                        null,
+                        null,
+                        null,
+                        null);
 
         assertThat(write(refunded, JANE).text())
                 .contains(
@@ -1250,6 +1257,40 @@ class MustacheEmailRendererTest {
     }
 
     @Test
+    void a_refund_names_each_lost_discount_as_the_order_showed_it_and_what_is_still_awaited() {
+        var saving = new NamedSaving(LocalizedText.of("Any twelve"), 24_000);
+        var lines = List.of(PAYMENT_REQUEST.lines().getFirst());
+        var refunded =
+                new OrderEmail.OrderRefunded(
+                        ORDER,
+                        new Amount(44_000),
+                        null,
+                        null,
+                        List.of(),
+                        List.of(),
+                        new Amount(11_000),
+                        null,
+                        null,
+                        List.of(),
+                        RepricingReasons.of(
+                                new Repricing(8_000, 3_000, 0, List.of(saving), 9_000L)),
+                        lines,
+                        lines,
+                        "F 8",
+                        UUID.randomUUID());
+
+        assertThat(write(refunded, JANE).text())
+                .contains(
+                        "“Any twelve”, which saved you ₩24,000 on this order. They cost ₩8,000 more.",
+                        "promo code, which saved you ₩9,000 on this order. They cost ₩3,000 more.",
+                        "Still to be returned",
+                        "have closed your return",
+                        "credit note F 8 is attached")
+                .doesNotContain("automatic discount");
+        assertThat(write(refunded, HANEUL).text()).contains("24,000원을 할인받으신 ‘Any twelve’", "F 8");
+    }
+
+    @Test
     void a_return_that_refunds_nothing_says_so_and_why_before_the_wine_is_sent_and_at_the_end() {
         var line = PAYMENT_REQUEST.lines().getFirst();
         var lost = RepricingReasons.of(new Repricing(18_000, 0, 0));
@@ -1260,7 +1301,8 @@ class MustacheEmailRendererTest {
                 new FulfilmentEmail.WithdrawalConfirmed(
                         ORDER, line, DUE, null, new Amount(16_000), lost, null, null);
         var received =
-                new FulfilmentEmail.WithdrawalEnded(ORDER, line, true, null, true, lost, null);
+                new FulfilmentEmail.WithdrawalEnded(
+                        ORDER, line, true, null, true, lost, null, null);
 
         assertThat(write(nothing, JANE).text())
                 .contains("Expected refund: ₩0", "lose a saving of ₩18,000", "keep the bottles")
@@ -1319,6 +1361,10 @@ class MustacheEmailRendererTest {
                         null,
                         delivery,
                         PAYMENT_REQUEST.lines(),
+                        null,
+                        null,
+                        null,
+                        null,
                         null);
 
         assertThat(write(refunded, JANE).text())

@@ -681,6 +681,8 @@ class DeciderTest {
                                         null,
                                         null,
                                         null,
+                                        null,
+                                        null,
                                         null))
                         .saga();
 
@@ -710,6 +712,8 @@ class DeciderTest {
                                 false,
                                 List.of(),
                                 List.of(),
+                                null,
+                                null,
                                 null,
                                 null,
                                 null,

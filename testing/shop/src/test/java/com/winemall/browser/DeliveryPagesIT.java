@@ -315,11 +315,11 @@ class DeliveryPagesIT extends ShoppingTest {
         assertThat(link("Track parcel").last())
                 .hasAttribute("href", Pattern.compile("^https://.*" + second));
 
-        button("Return this wine").click();
+        button("Return items").click();
         assertThat(page.getByText("we will refund 450,000 won")).isVisible();
         page.locator("dialog[open] button.danger").click();
 
-        assertThat(page.getByText("You are returning 2 bottles")).isVisible();
+        assertThat(page.locator("aside div.notice")).containsText("You are returning:2 × ");
 
         openAs("SUPPORT", "/console" + pageOf(order));
         assertThat(page.locator(".badge:text-is('requested')")).isVisible();
@@ -348,7 +348,8 @@ class DeliveryPagesIT extends ShoppingTest {
 
         button("Remove bottles").click();
 
-        assertThat(page.locator("dialog[open]")).containsText("lose the discount of 50,000 won");
+        assertThat(page.locator("dialog[open]"))
+                .containsText("which saves you 50,000 won on this order");
         assertThat(page.locator("dialog[open]")).containsText("We will refund 200,000 won");
         var request =
                 page.waitForRequest(
@@ -363,12 +364,12 @@ class DeliveryPagesIT extends ShoppingTest {
         visit(pageOf(order));
         var dialog = page.locator("dialog[open]");
 
-        button("Return this wine").click();
+        button("Return items").click();
         dialog.locator("input[type=number]").fill("1");
         assertThat(dialog).containsText("we will refund 200,000 won");
         dialog.getByLabel("Reason for return").selectOption("DAMAGED");
         assertThat(dialog).containsText("we will refund 250,000 won");
-        assertThat(dialog).not().containsText("lose the discount");
+        assertThat(dialog).not().containsText("promo code");
         dialog.locator("button.danger").click();
         assertThat(page.locator("aside div.notice")).containsText("It arrived broken or leaking");
 

@@ -34,6 +34,7 @@ import javax.imageio.ImageIO;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /// Slips, the packing of single orders, files of tracking numbers, and the words of a cancellation.
 @Tag("slow")
@@ -162,10 +163,10 @@ class PackingPagesIT extends ConsoleTest {
         openAs("CELLAR", "/console/packing/slips");
         assertThat(slip(order)).isVisible();
 
-        var line = openMerlotOf(order);
+        openAsCustomer(order);
 
         assertThat(page.getByText("We are packing your order")).isVisible();
-        assertThat(line.getByText("Withdraw from purchase")).isVisible();
+        assertThat(button("Withdraw from purchase")).isVisible();
         assertThat(button("Cancel and get a refund")).hasCount(0);
         assertThat(page.getByText("Change address")).hasCount(0);
         saveScreenshot("order-in-cellar");
@@ -334,16 +335,15 @@ class PackingPagesIT extends ConsoleTest {
         merchant.post(
                 order.path() + "/refunds",
                 Map.of("amount", 1_000, "reason", "Late", "restock", false));
-        var line = openMerlotOf(order);
+        openAsCustomer(order);
 
         button("Return all items").click();
         assertThat(dialog()).containsText("we will refund %,d won".formatted(order.total()));
         confirm();
 
-        assertThat(line).containsText("You are returning 2 bottles");
+        assertThat(returnNotice()).containsText("You are returning:2 × ");
         assertThat(button("Return all items")).hasCount(0);
-        assertThat(merchant.read(order.path() + "/withdrawals").findValuesAsString("quantity"))
-                .containsExactly("2", "1");
+        assertThat(linesReturnedOf(order).findValuesAsString("quantity")).containsExactly("2", "1");
         customer.awaitEmails("WITHDRAWAL_CONFIRMED");
 
         openAs("SUPPORT", "/console/orders/" + order.id());
@@ -355,13 +355,14 @@ class PackingPagesIT extends ConsoleTest {
     void a_withdrawal_holds_a_packed_order_until_staff_refund_its_bottles() {
         var order = paid(DELIVERY);
         merchant.post(order.path() + "/packing", Map.of());
-        var line = openMerlotOf(order);
+        openAsCustomer(order);
 
-        button(line, "Withdraw from purchase").click();
+        button("Withdraw from purchase").click();
+        dialog().getByLabel("Merlot").fill("2");
         assertThat(dialog()).containsText("We will hold your order and refund");
         confirm();
         assertThat(heading("We have received your withdrawal")).isVisible();
-        assertThat(line).containsText("your withdrawal (2 bottles)");
+        assertThat(returnNotice()).containsText("will review it:2 × ");
         customer.awaitEmails("WITHDRAWAL_CONFIRMED");
 
         openAs("SUPPORT", "/console/withdrawals");
@@ -373,16 +374,14 @@ class PackingPagesIT extends ConsoleTest {
         assertThat(hold).isVisible();
         assertThat(page.getByText("This order has not left the shop.")).isVisible();
         assertThat(button("Mark as received")).hasCount(0);
-        var form = openAction(page, "Refund");
-        form.getByLabel("Merlot").fill("2");
-        form.getByLabel("Write off as broken").check();
-        form.getByLabel("Reason").fill("Withdrawal");
+        button("Refund these bottles").click();
+        dialog().getByLabel("Write off as broken").check();
+        assertThat(dialog()).containsText("The customer gets");
         confirm();
 
         assertThat(hold).isHidden();
         assertThat(order.status()).isEqualTo("PREPARING");
-        assertThat(merchant.read(order.path() + "/withdrawals").findValuesAsString("status"))
-                .containsExactly("REFUNDED");
+        assertThat(linesReturnedOf(order).findValuesAsString("status")).containsExactly("REFUNDED");
     }
 
     @Test
@@ -391,13 +390,14 @@ class PackingPagesIT extends ConsoleTest {
         merchant.post(order.path() + "/delivery", Map.of());
         var until = merchant.read(order.path() + "/withdrawals").get("until").asString();
         shop.advanceClockTo(Instant.parse(until).plusSeconds(60));
-        var line = openMerlotOf(order);
+        openAsCustomer(order);
 
-        button(line, "Return this wine").click();
+        button("Return items").click();
+        dialog().getByLabel("Merlot").fill("2");
         assertThat(dialog()).containsText("You can still send your request");
         assertThat(dialog()).not().containsText("we will refund");
         confirm();
-        assertThat(line).containsText("(2 bottles) and will review it");
+        assertThat(returnNotice()).containsText("will review it:2 × ");
 
         openAs("SUPPORT", "/console/withdrawals");
         var request = row(numberOf(order));
@@ -517,10 +517,17 @@ class PackingPagesIT extends ConsoleTest {
     }
 
     /// Opens an order as its customer, and returns its line of Merlot.
-    private Locator openMerlotOf(Order order) {
+    private void openAsCustomer(Order order) {
         logIn(customer.login());
         open("/orders/" + order.id());
-        return page.locator("aside .line:has(a[href='/products/" + merlot.id() + "'])");
+    }
+
+    private Locator returnNotice() {
+        return page.locator("aside div.notice");
+    }
+
+    private JsonNode linesReturnedOf(Order order) {
+        return merchant.read(order.path() + "/withdrawals").get("withdrawals");
     }
 
     private static Order cancel(Order order) {

@@ -2,6 +2,7 @@ package com.winemall.simulation;
 
 import com.winemall.contracts.OrderLine;
 import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.refunds.Withdrawal;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,6 +15,12 @@ record Bottles(SortedMap<Wine, Integer> units) {
 
     static Bottles of(Wine wine, int count) {
         return NONE.with(wine, count);
+    }
+
+    static Bottles of(List<Withdrawal> lines) {
+        return lines.stream()
+                .map(it -> of(Wine.of(it.productId()), it.quantity()))
+                .reduce(NONE, Bottles::plus);
     }
 
     /// Returns what the order says that it has.

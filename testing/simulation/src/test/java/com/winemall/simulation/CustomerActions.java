@@ -411,27 +411,24 @@ final class CustomerActions {
         if (atHome.isEmpty()) {
             return;
         }
-        var bottles = context.someOfOneWine(atHome);
-        var line = bottles.lines().getFirst();
-        var wine = bottles.wines().getFirst();
+        var bottles = context.chance(30) ? atHome : context.someOfOneWine(atHome);
         boolean isInShop = context.order().status().isInShop();
-        var stated = notes.announced.count(wine) > 0 ? notes.reasons.get(wine) : null;
+        var stated =
+                bottles.among(notes.announced).wines().stream().map(notes.reasons::get).toList();
         var reason =
                 isInShop
                         ? WithdrawalReason.CHANGED_MIND
-                        : stated != null ? stated : context.aReason();
+                        : stated.stream().findFirst().orElseGet(context::aReason);
         // The notes have one reason for each wine.
-        if (stated != null && stated != reason) {
+        if (stated.stream().anyMatch(it -> it != reason)) {
             return;
         }
-        var outcome =
-                context.change(
-                        it -> it.withdrawals().request(line.productId(), line.quantity(), reason));
+        var outcome = context.change(it -> it.withdrawals().request(bottles.lines(), reason));
         if (outcome instanceof WithdrawalRules.Outcome.Done) {
             context.log(
                     "%s announces the return of %s of %s, as %s.",
                     notes.customer, bottles, notes, reason);
-            notes.reasons.put(wine, reason);
+            bottles.wines().forEach(wine -> notes.reasons.put(wine, reason));
             notes.announced = notes.announced.plus(bottles);
         }
         if (isInShop && context.order().placement().replaces() == null) {
@@ -477,12 +474,14 @@ final class CustomerActions {
         if (open.isEmpty()) {
             return;
         }
-        var withdrawal = context.oneOf(open);
-        if (context.change(it -> it.withdrawals().end(withdrawal.id()))
+        var lines = context.chance(50) ? open : List.of(context.oneOf(open));
+        long waivedBefore = context.invariants().waived(notes);
+        if (context.change(it -> it.withdrawals().end(lines.stream().map(Withdrawal::id).toList()))
                 instanceof WithdrawalRules.Outcome.Done) {
-            var bottles = Bottles.of(Wine.of(withdrawal.productId()), withdrawal.quantity());
+            var bottles = Bottles.of(lines);
             context.log("%s keeps %s of %s after all.", notes.customer, bottles, notes);
             notes.announced = notes.announced.minus(bottles.among(notes.announced));
+            notes.grant(context.invariants().waived(notes) - waivedBefore);
         }
     }
 

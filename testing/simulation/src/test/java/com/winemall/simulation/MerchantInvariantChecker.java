@@ -69,6 +69,9 @@ final class MerchantInvariantChecker {
     private static final String CORRECTED =
             "A mistake followed by its correction leaves the same stock, money and reports as no mistake.";
 
+    private static final String RETURN =
+            "A return is received with one refund, and bottles that are awaited do not count as kept.";
+
     private static final String APPEND_ONLY = "A booking never changes.";
     private static final String DESTINATION =
             "What is kept of an order is booked with the VAT of the place that it goes to.";
@@ -103,6 +106,7 @@ final class MerchantInvariantChecker {
         for (var notes : shop.notes()) {
             eachBottleIsRefundedOnce(notes);
             thePriceIsRight(notes);
+            aReturnIsOneThing(notes);
             eachBoxIsPaidFor(notes);
             theMoneyFollowsTheGoods(notes);
             nothingIsRefundedInDoubt(notes);
@@ -253,7 +257,9 @@ final class MerchantInvariantChecker {
                         notes,
                         box,
                         cost,
-                        charged.lowestPrice() - box.sum(it -> it.goodwill),
+                        charged.lowestPrice()
+                                - box.sum(it -> it.goodwill)
+                                - box.sum(this::deferred),
                         box.price() + box.sum(this::deductions));
                 itsTwinCostsTheSame(box);
                 theAuditFindsNothing(notes, box);
@@ -291,6 +297,52 @@ final class MerchantInvariantChecker {
                         it.handover().boxId() != null
                                 && it.status().isEnded()
                                 && (!it.dispatch().isAddedToBox() || it.bill().deliveryCost() > 0));
+    }
+
+    private void aReturnIsOneThing(OrderNotes notes) {
+        long open =
+                shop.orders.withdrawalsOf(notes.id).stream()
+                        .filter(Withdrawal::awaitsBottles)
+                        .map(Withdrawal::returnId)
+                        .distinct()
+                        .count();
+        require(open <= 1, RETURN, "%s has %d open returns.", notes, open);
+        require(
+                deferred(notes) == 0 || !notes.announced.isEmpty(),
+                RETURN,
+                "%s is not charged %,d, although no bottle is awaited.",
+                notes,
+                deferred(notes));
+    }
+
+    /// Is called when the cellar has booked a return, or a part of it.
+    void returnWasReceived(OrderNotes notes, int adjustmentsBefore) {
+        var made = shop.orders.adjustmentsOf(notes.id).stream().skip(adjustmentsBefore).toList();
+        require(
+                made.size() <= 1,
+                RETURN,
+                "One receipt of %s makes %d adjustments.",
+                notes,
+                made.size());
+        long withheld = made.stream().mapToLong(Adjustment::repriced).sum();
+        require(
+                withheld <= ROUNDING
+                        || !notes.announced.equals(notes.kept)
+                        || shop.boxOf(notes).size() > 1,
+                RETURN,
+                "%,d are withheld for the rest of %s, all of which is awaited.",
+                withheld,
+                notes);
+    }
+
+    /// Once nothing is awaited, the price is checked without this allowance.
+    private long deferred(OrderNotes notes) {
+        return order(notes).billing().basis().deferred().total();
+    }
+
+    /// Returns what the console shows as given up for bottles that never arrived.
+    long waived(OrderNotes notes) {
+        return shop.orders.withdrawalsOf(notes.id).stream().mapToLong(Withdrawal::waived).sum();
     }
 
     private void eachBoxIsPaidFor(OrderNotes notes) {
@@ -339,7 +391,7 @@ final class MerchantInvariantChecker {
         } else if (paid > 0
                 && notes.agreedPrice(notes.kept) > 0
                 && Goods.of(notes, order(notes)).price() > 0
-                && notes.goodwill == 0
+                && notes.goodwill + deferred(notes) == 0
                 && chargedBack(notes) == 0) {
             require(
                     repaid < paid,
@@ -518,7 +570,7 @@ final class MerchantInvariantChecker {
         boolean wasFree = box.place() == Place.STORE && first.notes().bought.price() == 0;
         if (hasOnlyOneMethod
                 || wasFree
-                || box.sum(it -> it.goodwill) > 0
+                || box.sum(it -> it.goodwill + deferred(it)) > 0
                 || isDeliveryOnTheShop(box)
                 || !isBooked(box)) {
             return;
@@ -579,7 +631,9 @@ final class MerchantInvariantChecker {
     // 7. The shop's fault never makes the remaining bottles dearer.
 
     /// Is called when bottles have left an order through the fault of the shop. An amount that was
-    /// refunded before stays with the remaining bottles, as far as those cost anything.
+    /// refunded before stays with the remaining bottles, as far as those cost anything. A wine that
+    /// loses no bottle can become cheaper too, because it gets more of a coupon with a fixed
+    /// amount.
     void shopTookOutBottles(OrderNotes notes, Bottles bottles, long costBefore) {
         if (order(notes).status().isEnded() || order(notes).placement().replaces() != null) {
             return;
@@ -592,7 +646,7 @@ final class MerchantInvariantChecker {
                         notes.agreedPrice(before) - notes.agreedPrice(notes.kept),
                         notes.priceOf(before, notes.wanted(), true)
                                 - notes.priceOf(notes.kept, notes.wanted(), true));
-        for (var wine : bottles.wines()) {
+        for (var wine : before.wines()) {
             long remaining = notes.agreedPrice(Bottles.of(wine, notes.kept.count(wine)));
             worth -= Math.max(0, notes.goodwillFor.getOrDefault(wine, 0L) - remaining);
         }

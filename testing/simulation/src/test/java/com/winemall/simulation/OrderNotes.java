@@ -109,6 +109,12 @@ final class OrderNotes {
         return entries.values().stream().mapToLong(Long::longValue).sum() - refundedByHand;
     }
 
+    /// Notes an amount that the shop has given up for the order as a whole.
+    void grant(long amount) {
+        goodwill += amount;
+        kept.wines().forEach(it -> goodwillFor.merge(it, amount, Long::sum));
+    }
+
     void remove(Bottles bottles, boolean areRestocked) {
         kept = kept.minus(bottles);
         notRestocked = areRestocked ? notRestocked : notRestocked.plus(bottles);

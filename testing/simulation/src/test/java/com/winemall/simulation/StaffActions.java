@@ -19,6 +19,7 @@ import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.fulfilment.Shipment;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.pricing.AmountFor;
+import com.winemall.order.orders.core.refunds.Receipt;
 import com.winemall.order.orders.core.refunds.Withdrawal;
 import com.winemall.order.orders.core.rules.ExtensionRules;
 import com.winemall.order.orders.core.rules.FulfilmentRules;
@@ -320,43 +321,66 @@ final class StaffActions {
         }
     }
 
-    /// The cellar books a return that the console lists, or a part of it.
+    /// The cellar books the open return of an order, or a part of it.
     private static void bookReturn(ActionContext context) {
         var notes = context.notes();
         var listed =
                 context.shop().orders.withdrawalsOf(notes.id).stream()
                         .filter(Withdrawal::awaitsBottles)
                         .toList();
-        if (listed.isEmpty()) {
+        boolean isWhole = context.chance(40);
+        var arrived =
+                listed.stream()
+                        .filter(_ -> isWhole || context.chance(60))
+                        .map(it ->
+                                isWhole ? it : it.withQuantity(context.between(1, it.quantity())))
+                        .toList();
+        if (arrived.isEmpty()) {
             return;
         }
-        var withdrawal = context.oneOf(listed);
-        int quantity =
-                context.chance(70)
-                        ? withdrawal.quantity()
-                        : context.between(1, withdrawal.quantity());
-        var bottles = Bottles.of(Wine.of(withdrawal.productId()), quantity);
         boolean restock = context.chance(70);
         long deduction = context.chance(80) ? 0 : 1_000L * context.between(1, 40);
         var reason = context.chance(20) ? context.aReason() : null;
-        var receipt = new Withdrawal.Receipt(quantity, deduction, restock, null, reason);
-        long costBefore = context.invariants().costOfBox(notes);
-        if (context.change(it -> it.withdrawals().receive(withdrawal.id(), receipt))
+        var receipt =
+                new Receipt(
+                        arrived.stream()
+                                .map(it ->
+                                        new Receipt.Line(it.id(), it.quantity(), restock, reason))
+                                .toList(),
+                        deduction,
+                        null,
+                        context.chance(15));
+        var invariants = context.invariants();
+        long costBefore = invariants.costOfBox(notes);
+        int adjustmentsBefore = context.shop().orders.adjustmentsOf(notes.id).size();
+        long waivedBefore = invariants.waived(notes);
+        if (context.change(it -> it.receipts().receive(receipt))
                 instanceof WithdrawalRules.Outcome.Done) {
-            context.log(
-                    "The cellar books the return of %s of %s%s, %s, and deducts %,d.",
-                    bottles, notes, wordsFor(reason), wordsFor(restock), deduction);
-            notes.deductions += deduction;
             var refundedNow =
-                    withdrawal.refundedInAdvance() ? Bottles.NONE : bottles.among(notes.announced);
-            var refundedBefore = bottles.minus(refundedNow).among(notes.refundedInAdvance);
-            notes.announced = notes.announced.minus(refundedNow);
-            notes.refundedInAdvance = notes.refundedInAdvance.minus(refundedBefore);
+                    Bottles.of(arrived.stream().filter(it -> !it.refundedInAdvance()).toList());
+            var refundedBefore = Bottles.of(arrived).minus(refundedNow);
+            context.log(
+                    "The cellar books the return of %s of %s%s, %s, and deducts %,d.%s",
+                    Bottles.of(arrived),
+                    notes,
+                    wordsFor(reason),
+                    wordsFor(restock),
+                    deduction,
+                    receipt.closesReturn() ? " It stops waiting for the rest." : "");
+            notes.deductions += deduction;
+            notes.announced =
+                    receipt.closesReturn() ? Bottles.NONE : notes.announced.minus(refundedNow);
+            notes.refundedInAdvance =
+                    receipt.closesReturn()
+                            ? Bottles.NONE
+                            : notes.refundedInAdvance.minus(refundedBefore);
             notes.notRestocked = notes.notRestocked.minus(restock ? refundedBefore : Bottles.NONE);
+            notes.grant(invariants.waived(notes) - waivedBefore);
             removed(context, refundedNow, refundedNow, reason, restock, costBefore + deduction);
+            invariants.returnWasReceived(notes, adjustmentsBefore);
             if (context.chance(30)) {
                 context.log("The cellar sends the same receipt again.");
-                context.change(it -> it.withdrawals().receive(withdrawal.id(), receipt));
+                context.change(it -> it.receipts().receive(receipt));
             }
         }
     }
@@ -577,8 +601,7 @@ final class StaffActions {
                     "The office types %,d for the announced %s of %s, where %,d is suggested.",
                     amount, bottle, notes, asAnnounced);
             long more = Math.max(0, amount - worth);
-            notes.goodwill += more;
-            notes.kept.wines().forEach(it -> notes.goodwillFor.merge(it, more, Long::sum));
+            notes.grant(more);
             notes.deductions += Math.max(0, worth - amount);
             takenOut(context, bottle, bottle, reason, false, costBefore + worth - amount);
         }

@@ -92,9 +92,9 @@ record YearOfOrders(String order, String customer, String release) {
         execute(
                 "orders",
                 """
-                insert into withdrawal (id, order_id, product_id, name, quantity, status,
+                insert into withdrawal (id, return_id, order_id, product_id, name, quantity, status,
                     requested_at)
-                select id, id, (lines -> 0 ->> 'productId')::uuid, 'A wine', 1, 'REQUESTED',
+                select id, id, id, (lines -> 0 ->> 'productId')::uuid, 'A wine', 1, 'REQUESTED',
                     placed_at
                 from customer_order
                 where number % 500 = 0 and lines <> '[]';

@@ -187,6 +187,8 @@ class VipIT {
                 null,
                 null,
                 null,
+                null,
+                null,
                 null);
     }
 

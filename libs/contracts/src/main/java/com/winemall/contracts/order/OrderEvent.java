@@ -457,6 +457,7 @@ public sealed interface OrderEvent extends Message {
     /// @param received true if staff have taken the units back, and otherwise absent
     /// @param repricing the price increase of the remaining items that was withheld from the refund
     /// @param deduction the amount that staff withheld, in minor units; absent if there is none
+    /// @param moreLines the other items that have ended with it; absent if there are none
     record WithdrawalEnded(
             OrderId orderId,
             long version,
@@ -467,7 +468,8 @@ public sealed interface OrderEvent extends Message {
             Instant endedAt,
             @Nullable Boolean received,
             @Nullable Repricing repricing,
-            @Nullable Long deduction)
+            @Nullable Long deduction,
+            @Nullable List<PricedLine> moreLines)
             implements OrderEvent {}
 
     /// The order is ready for pick-up.
@@ -501,7 +503,7 @@ public sealed interface OrderEvent extends Message {
     /// @param inFull whether the payment is now fully refunded
     /// @param removed the units that this refund is for, which are none if only the price was
     ///   lowered
-    /// @param kept the units that the order still has
+    /// @param kept the units that the order still has, without `awaited`
     /// @param repriced the price increase described in `OrderAdjusted`, which is deducted from the
     ///   refund
     /// @param deduction the amount that staff chose not to refund for the removed units, in minor
@@ -509,6 +511,10 @@ public sealed interface OrderEvent extends Message {
     /// @param delivery the part of the amount that is for the delivery; absent if there is none
     /// @param bought the units that were paid for; absent if the order still has all of them
     /// @param repricing the reasons for `repriced`
+    /// @param awaited the units of a return that are neither received nor refunded; absent if there
+    ///   are none
+    /// @param notReceived the units that were missing when staff received and closed a return, and
+    ///   are among `kept`; absent if there are none
     record OrderRefunded(
             OrderId orderId,
             long version,
@@ -524,7 +530,9 @@ public sealed interface OrderEvent extends Message {
             @Nullable Long deduction,
             @Nullable Long delivery,
             @Nullable List<PricedLine> bought,
-            @Nullable Repricing repricing)
+            @Nullable Repricing repricing,
+            @Nullable List<PricedLine> awaited,
+            @Nullable List<PricedLine> notReceived)
             implements OrderEvent {
         public OrderRefunded {
             removed = List.copyOf(removed);

@@ -56,9 +56,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Projects the saga log onto the customer's order timeline, omitting commands, retries, stale
@@ -275,7 +275,7 @@ final class Timeline {
             case OrderAddedToBox it -> append(TimelineCode.ADDED_TO_BOX, it.boxId().number());
             // Each withdrawal gets an entry, even if it equals the one before it.
             case WithdrawalRequested it -> withdrawalRequested(it);
-            case WithdrawalEnded it -> entries.add(withdrawalEnded(it));
+            case WithdrawalEnded it -> withdrawalEnded(it);
             case OrderCollected _ -> append(TimelineCode.COLLECTED);
             case OrderDelivered _ -> append(TimelineCode.DELIVERED);
             case OrderRefunded it -> {
@@ -347,14 +347,13 @@ final class Timeline {
 
     /// Each wine gets an entry, and the last one states the refund for all of them.
     private void withdrawalRequested(WithdrawalRequested request) {
-        List<PricedLine> lines = new ArrayList<>(List.of(request.line()));
-        lines.addAll(Objects.requireNonNullElse(request.moreLines(), List.of()));
-        lines.forEach(it ->
-                entries.add(
-                        entry(
-                                TimelineCode.WITHDRAWAL_REQUESTED,
-                                it.quantity(),
-                                texts.of(it.title()))));
+        itemsOf(request.line(), request.moreLines())
+                .forEach(it ->
+                        entries.add(
+                                entry(
+                                        TimelineCode.WITHDRAWAL_REQUESTED,
+                                        it.quantity(),
+                                        texts.of(it.title()))));
         var refund =
                 Boolean.TRUE.equals(request.inShop())
                         ? texts.refundWithoutReturn(request.refund(), request.repricing())
@@ -362,24 +361,32 @@ final class Timeline {
         entries.add(entries.removeLast().followedBy(refund));
     }
 
-    private TimelineEntry withdrawalEnded(WithdrawalEnded ended) {
-        int quantity = ended.line().quantity();
-        var title = texts.of(ended.line().title());
-        if (!ended.rejected()) {
-            return entry(TimelineCode.WITHDRAWAL_CANCELLED, quantity, title);
+    /// Each item gets an entry, and the last one has the deduction and the message.
+    private void withdrawalEnded(WithdrawalEnded ended) {
+        itemsOf(ended.line(), ended.moreLines()).forEach(it -> entries.add(ending(ended, it)));
+        if (ended.deduction() != null) {
+            var deduction = texts.sentence("withdrawal.deduction", texts.money(ended.deduction()));
+            entries.add(entries.removeLast().followedBy(deduction));
         }
-        var message = ended.message();
+        if (ended.message() != null) {
+            entries.add(entries.removeLast().followedBy(ended.message()));
+        }
+    }
+
+    private TimelineEntry ending(WithdrawalEnded ended, PricedLine item) {
+        var title = texts.of(item.title());
+        if (!ended.rejected()) {
+            return entry(TimelineCode.WITHDRAWAL_CANCELLED, item.quantity(), title);
+        }
         var code =
                 Boolean.TRUE.equals(ended.received())
                         ? TimelineCode.WITHDRAWAL_NOT_REFUNDED
                         : TimelineCode.WITHDRAWAL_REJECTED;
-        var entry = entry(code, quantity, title, message);
-        if (ended.deduction() != null) {
-            entry =
-                    entry.followedBy(
-                            texts.sentence("withdrawal.deduction", texts.money(ended.deduction())));
-        }
-        return message == null ? entry : entry.followedBy(message);
+        return entry(code, item.quantity(), title, ended.message());
+    }
+
+    private static Stream<PricedLine> itemsOf(PricedLine first, @Nullable List<PricedLine> more) {
+        return Stream.concat(Stream.of(first), Stream.ofNullable(more).flatMap(List::stream));
     }
 
     private void partiallyCancelled(OrderAdjusted adjusted) {

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The sentences of the timeline in one language, from `messages/timeline.properties`.
@@ -48,13 +47,29 @@ record TimelineTexts(Language language, ZoneId zone, ShopCurrency currency) {
         if (repricing == null) {
             return List.of();
         }
-        return Stream.of(
-                        Map.entry("order.savingLost", repricing.savingLost()),
-                        Map.entry("order.promoCodeLost", repricing.promoCodeLost()),
-                        Map.entry("order.deliveryAdded", repricing.deliveryAdded()))
-                .filter(it -> it.getValue() > 0)
-                .map(it -> sentence(it.getKey(), money(it.getValue())))
-                .toList();
+        List<String> sentences = new ArrayList<>();
+        if (repricing.savings() != null) {
+            repricing
+                    .savings()
+                    .forEach(it ->
+                            sentences.add(
+                                    sentence(
+                                            "order.namedSavingLost",
+                                            it.name().in(language),
+                                            money(it.amount()))));
+        } else if (repricing.savingLost() > 0) {
+            sentences.add(sentence("order.savingLost", money(repricing.savingLost())));
+        }
+        if (repricing.promoCodeDiscount() != null) {
+            sentences.add(
+                    sentence("order.promoCodeDiscountLost", money(repricing.promoCodeDiscount())));
+        } else if (repricing.promoCodeLost() > 0) {
+            sentences.add(sentence("order.promoCodeLost", money(repricing.promoCodeLost())));
+        }
+        if (repricing.deliveryAdded() > 0) {
+            sentences.add(sentence("order.deliveryAdded", money(repricing.deliveryAdded())));
+        }
+        return List.copyOf(sentences);
     }
 
     /// Says what a requested return will refund, and why that is less than its price.

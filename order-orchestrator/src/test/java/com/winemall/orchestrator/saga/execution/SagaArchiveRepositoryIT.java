@@ -280,6 +280,8 @@ class SagaArchiveRepositoryIT {
                                         null,
                                         null,
                                         null,
+                                        null,
+                                        null,
                                         null))));
         return order;
     }

@@ -262,7 +262,17 @@ class TimelineIT {
                         id, 8, customer, line, now, null, null, null, null, null));
         mall.publish(
                 new OrderEvent.WithdrawalEnded(
-                        id, 9, customer, line, true, "It was opened.", now, null, null, null));
+                        id,
+                        9,
+                        customer,
+                        line,
+                        true,
+                        "It was opened.",
+                        now,
+                        null,
+                        null,
+                        null,
+                        null));
 
         assertThat(timeline(order, 10))
                 .endsWith(
@@ -839,6 +849,8 @@ class TimelineIT {
                 false,
                 List.of(),
                 List.of(),
+                null,
+                null,
                 null,
                 null,
                 null,

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.Language;
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.pricing.NamedSaving;
 import com.winemall.contracts.pricing.PromoCodeProblem;
 import com.winemall.contracts.pricing.Repricing;
 import com.winemall.settings.language.ShopCurrency;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Currency;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +49,16 @@ class TimelineTextsTest {
         assertThat(english.sentence(code, data, Instant.EPOCH)).isEqualTo("You paid 55,000 won.");
         assertThat(korean.sentence(code, data, Instant.EPOCH)).isEqualTo("55,000원을 결제했습니다.");
         assertThat(inEuros.sentence(code, data, Instant.EPOCH)).isEqualTo("You paid €550.00.");
+    }
+
+    @Test
+    void a_lost_discount_has_its_name_and_the_amount_that_the_order_showed() {
+        var savings = List.of(new NamedSaving(LocalizedText.of("Any twelve"), 24_000));
+
+        assertThat(english.reasons(new Repricing(8_000, 3_000, 0, savings, 9_000L)))
+                .containsExactly(
+                        "They no longer qualify for “Any twelve”, which saved you 24,000 won on this order.",
+                        "They no longer meet the minimum for your promo code, which saved you 9,000 won on this order.");
     }
 
     @Test

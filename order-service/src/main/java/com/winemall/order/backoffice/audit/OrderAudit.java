@@ -183,6 +183,21 @@ class OrderAudit {
                 """);
     }
 
+    /// A deferral that outlives its return would lower the refund of other bottles.
+    @Bean
+    Invariant deferralHasOpenReturn() {
+        return new Invariant(
+                AuditRule.DEFERRAL_HAS_OPEN_RETURN,
+                """
+                select id, id || ' defers ' || (basis ->> 'deferral')
+                from customer_order
+                where id in (select order_id from withdrawal
+                             group by order_id
+                             having not bool_or(status = 'REQUESTED'))
+                  and basis ->> 'deferral' is not null
+                """);
+    }
+
     /// The orders of a box may share its delivery. This rule bounds their sum by the dearest price
     /// of the rate, and [BalanceFactProvider] has the exact amounts.
     @Bean

@@ -4,7 +4,6 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.WithdrawalReason;
 import com.winemall.contracts.pricing.PriceRequest;
 import com.winemall.order.orders.OrderChangeService;
-import com.winemall.order.orders.core.billing.Quote;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderProblem;
@@ -92,42 +91,4 @@ class QuoteController {
             @Nullable Boolean separateFromWithdrawals,
             @Nullable WithdrawalReason withdrawalReason)
             implements StrictBody {}
-
-    /// The financial effect of removing items from an order.
-    ///
-    /// @param refund the refund amount, in minor units of the shop's currency; 0 for an unpaid
-    ///   order
-    /// @param total the total for the remaining items, in minor units of the shop's currency
-    /// @param discountLost the discount lost by falling below a minimum or breaking a mixed case,
-    ///   in minor units of the shop's currency
-    /// @param savingLost the part of `discountLost` that came from automatic discounts and mixed
-    ///   cases, in minor units of the shop's currency
-    /// @param promoCodeLost the part of `discountLost` that came from the promo code, in minor
-    ///   units of the shop's currency
-    /// @param deliveryCostAdded the delivery cost added by falling below the free delivery
-    ///   threshold, in minor units of the shop's currency
-    /// @param shortfall the cost of the remaining items beyond the amount paid, in minor units of
-    ///   the shop's currency. If it is positive, the customer cannot cancel the items
-    record QuoteView(
-            long refund,
-            long total,
-            long discountLost,
-            long savingLost,
-            long promoCodeLost,
-            long deliveryCostAdded,
-            long shortfall) {
-
-        static QuoteView of(Quote quote) {
-
-            var repricing = quote.repricing();
-            return new QuoteView(
-                    quote.refund(),
-                    quote.total(),
-                    repricing.discountLost(),
-                    repricing.savingLost(),
-                    repricing.promoCodeLost(),
-                    repricing.deliveryAdded(),
-                    quote.shortfall());
-        }
-    }
 }

@@ -6,11 +6,11 @@ import com.winemall.contracts.order.WithdrawalReason;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.calendar.ShopCalendar;
 import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.refunds.Receipt;
 import com.winemall.order.orders.core.refunds.Withdrawal;
 import com.winemall.order.orders.core.refunds.Withdrawal.Status;
 import com.winemall.order.orders.core.refunds.WithdrawalPeriod;
 import com.winemall.order.orders.core.rules.LockedOrder;
-import com.winemall.order.orders.core.rules.WithdrawalRules;
 import com.winemall.order.orders.core.rules.WithdrawalRules.Outcome;
 import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.CustomerAction;
@@ -53,6 +53,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
+/// Handles the lines of returns one by one. [ReturnController] handles a return as a whole.
 @RestController
 class WithdrawalController {
 
@@ -99,16 +100,22 @@ class WithdrawalController {
                         calendar.closedDays(),
                         calendar.publicHolidays());
         boolean seesSenders = order.customerId().equals(caller.id()) || caller.has(Role.SUPPORT);
+        var lines = withdrawals.of(Set.of(order.id()));
+        var requested = lines.stream().filter(it -> it.status() == Status.REQUESTED).toList();
+        var unrequested = order.billing().items().without(Withdrawal.unitsOf(requested));
         return new Withdrawals(
                 period.end(),
                 period.lateRequestsUntil(),
-                List.copyOf(withdrawals.of(Set.of(order.id()))),
+                order.status().isDispatched(),
+                ReturnView.allOf(order, lines),
+                ReturnItem.allOf(unrequested.keptLines()),
+                lines,
                 seesSenders ? statements.of(order.id()) : null);
     }
 
     /// @param id the order ID
     @Operation(
-            summary = "Request a return",
+            summary = "Request the return of one wine",
             description =
                     """
                     Records the customer's withdrawal from a paid order, and confirms its date,
@@ -145,8 +152,8 @@ class WithdrawalController {
             description =
                     """
                     Requests a return of all units that are not in an open return yet, under the
-                    same rules as for one wine. Each wine gets a return of its own, and the customer
-                    gets one confirmation. Returns all returns of the order.
+                    same rules as for one wine. Each wine becomes a line of the open return, and the
+                    customer gets one confirmation. Returns all returns of the order.
                     """)
     @RolesAllowed("CUSTOMER")
     @CustomerAction
@@ -169,8 +176,8 @@ class WithdrawalController {
     ///   those refunded in advance
     /// @param dispatched true for orders that have left the shop, false for those that have not
     @Operation(
-            summary = "List returns",
-            description = "Lists all customers' returns, oldest first.")
+            summary = "List the lines of returns",
+            description = "Lists the lines of all customers' returns, oldest first.")
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/withdrawals")
     PageOf<Withdrawal> list(
@@ -183,14 +190,15 @@ class WithdrawalController {
         return PageOf.of(page, paging, withdrawals.count(filter, paging.countLimit()));
     }
 
-    /// @param id the return ID
+    /// @param id the line ID
     @Operation(
-            summary = "Receive a return",
+            summary = "Receive one line of a return",
             description =
                     """
                     Records receipt and refunds the items less any `deduction`, unless they were
                     refunded in advance. With a smaller `quantity`, the received units keep this ID
-                    and the remainder becomes a separate return.
+                    and the remainder becomes another line. To receive several lines with one refund,
+                    use `POST /api/returns/{id}/receipt`.
 
                     `reason` overrides the customer's reason, but cannot change who was at fault
                     after an advance refund. After a change of mind, the remaining items may lose
@@ -198,36 +206,39 @@ class WithdrawalController {
                     would. If the shop was at fault, both benefits are kept.
 
                     Fails with `NOT_WITHDRAWABLE` if that loss leaves nothing to refund, unless the
-                    items raise the refund of other open returns.
+                    items raise the refund of those that are still awaited.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @ProblemCodes({"403 OWN_ORDER", "404 NOT_FOUND", "409 NOT_WITHDRAWABLE"})
     @PostMapping("/api/withdrawals/{id}/receipt")
     Withdrawal receive(@PathVariable UUID id, @Valid @RequestBody WithdrawalReceipt body) {
-        return withdrawalOrThrow(changeAsStaff(id, it -> it.receive(id, body.toReceipt())));
+        return withdrawalOrThrow(
+                changeAsStaff(id, it -> it.receipts().receive(body.toReceipt(id))));
     }
 
-    /// @param id the return ID
+    /// @param id the line ID
     @Operation(
-            summary = "Decline a return",
+            summary = "Decline one line of a return",
             description =
                     """
-                    Closes the return without a refund. The customer sees `message` in an email and
+                    Closes the line without a refund. The customer sees `message` in an email and
                     in the order timeline.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @ProblemCodes({"403 OWN_ORDER", "404 NOT_FOUND", "409 NOT_WITHDRAWABLE"})
     @PostMapping("/api/withdrawals/{id}/rejection")
     Withdrawal reject(@PathVariable UUID id, @Valid @RequestBody WithdrawalRejection body) {
-        return withdrawalOrThrow(changeAsStaff(id, it -> it.reject(id, body.message().strip())));
+        return withdrawalOrThrow(
+                changeAsStaff(
+                        id, it -> it.withdrawals().reject(List.of(id), body.message().strip())));
     }
 
-    /// @param id the return ID
+    /// @param id the line ID
     @Operation(
-            summary = "Cancel a return",
+            summary = "Cancel one line of a return",
             description =
                     """
-                    Closes the return without a refund. Available to the order's customer and to
+                    Closes the line without a refund. Available to the order's customer and to
                     staff. If staff cancel it, the customer is notified that it was declined, with
                     no reason given.
                     """)
@@ -241,21 +252,20 @@ class WithdrawalController {
         Function<LockedOrder, Outcome> rule =
                 it ->
                         isOwn.test(it.order())
-                                ? it.withdrawals().end(id)
-                                : it.withdrawals().reject(id, null);
+                                ? it.withdrawals().end(List.of(id))
+                                : it.withdrawals().reject(List.of(id), null);
         withdrawalOrThrow(orderOf(id).flatMap(order -> orderChanges.change(order, mayEnd, rule)));
     }
 
-    private Optional<Outcome> changeAsStaff(UUID id, Function<WithdrawalRules, Outcome> rule) {
-        return orderOf(id)
-                .flatMap(order -> orderChanges.change(order, it -> rule.apply(it.withdrawals())));
+    private Optional<Outcome> changeAsStaff(UUID id, Function<LockedOrder, Outcome> rule) {
+        return orderOf(id).flatMap(order -> orderChanges.change(order, rule));
     }
 
     private Optional<OrderId> orderOf(UUID withdrawal) {
         return withdrawals.find(withdrawal).map(Withdrawal::orderId);
     }
 
-    private static Withdrawal withdrawalOrThrow(Optional<Outcome> outcome) {
+    static Withdrawal withdrawalOrThrow(Optional<Outcome> outcome) {
         return switch (outcome.orElseThrow(
                 () ->
                         new ProblemException(
@@ -271,11 +281,18 @@ class WithdrawalController {
     ///
     /// @param until the end of the withdrawal period; absent until delivery or pick-up is recorded
     /// @param lateRequestsUntil until when late requests are recorded; absent if `until` is
-    /// @param withdrawals the order's returns
+    /// @param dispatched whether the order has left the shop, so that there are bottles to send
+    ///   back
+    /// @param returns the order's returns, oldest first
+    /// @param returnable the items that are neither refunded nor in a return
+    /// @param withdrawals the lines of all of these returns
     /// @param statements the order's withdrawal statements; only for its customer and `SUPPORT`
     record Withdrawals(
             @Nullable Instant until,
             @Nullable Instant lateRequestsUntil,
+            boolean dispatched,
+            List<ReturnView> returns,
+            List<ReturnItem> returnable,
             List<Withdrawal> withdrawals,
             @Nullable List<WithdrawalStatement> statements) {}
 
@@ -303,7 +320,7 @@ class WithdrawalController {
     /// A request to receive returned items.
     ///
     /// @param restock whether to return the items to stock
-    /// @param quantity the units received; defaults to all. Any remainder becomes a separate return
+    /// @param quantity the units received; defaults to all. Any remainder becomes another line
     /// @param deduction the amount to withhold from the refund, in minor units of the shop's
     ///   currency
     /// @param message a message for the customer, shown on the order page and in the refund email
@@ -316,13 +333,9 @@ class WithdrawalController {
             @Nullable WithdrawalReason reason)
             implements StrictBody {
 
-        Withdrawal.Receipt toReceipt() {
-            return new Withdrawal.Receipt(
-                    quantity,
-                    Objects.requireNonNullElse(deduction, 0L),
-                    restock,
-                    message == null || message.isBlank() ? null : message.strip(),
-                    reason);
+        Receipt toReceipt(UUID id) {
+            var line = new ReturnReceipt.ReceivedLine(id, restock, quantity, reason);
+            return new ReturnReceipt(List.of(line), deduction, message, false).toReceipt();
         }
     }
 }

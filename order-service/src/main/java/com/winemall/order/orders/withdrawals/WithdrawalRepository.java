@@ -5,7 +5,9 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChildRepository;
 import com.winemall.order.orders.core.refunds.Withdrawal;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlTable;
+import com.winemall.starter.web.Paging;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,6 +53,33 @@ public class WithdrawalRepository implements OrderChildRepository<Withdrawal> {
 
     public Optional<Withdrawal> find(UUID id) {
         return jdbc.sql(SELECT + "where id = :id").param("id", id).query(TABLE).optional();
+    }
+
+    /// Returns the lines in the order in which they were requested.
+    List<Withdrawal> ofReturns(List<UUID> returnIds) {
+        return jdbc.sql(SELECT + "where return_id = any(:ids::uuid[]) order by requested_at, id")
+                .param("ids", texts(returnIds, id -> id))
+                .query(TABLE)
+                .list();
+    }
+
+    /// Lists the IDs of the returns that await bottles, the oldest first.
+    List<UUID> openReturns(@Nullable Boolean dispatched, Paging paging) {
+        return jdbc.sql(
+                        "select distinct return_id from withdrawal "
+                                + where(new Filter(null, dispatched))
+                                + " and (:after::uuid is null or return_id > :after::uuid)"
+                                + " order by return_id offset :offset limit :size")
+                .param("after", paging.after())
+                .param("offset", paging.offset())
+                .param("size", paging.size())
+                .query(RecordMapper.column(UUID.class))
+                .list();
+    }
+
+    long countOpenReturns(@Nullable Boolean dispatched, Paging paging) {
+        var rows = "from withdrawal " + where(new Filter(null, dispatched)) + " group by return_id";
+        return jdbc.sql(paging.countQuery(rows)).query(Long.class).single();
     }
 
     /// Lists the withdrawals of all customers, the oldest first.

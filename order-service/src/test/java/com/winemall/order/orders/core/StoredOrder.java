@@ -47,6 +47,7 @@ import com.winemall.order.orders.core.payments.PaymentToken;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.refunds.OrderDispute;
 import com.winemall.order.orders.core.refunds.PublicHolidays;
+import com.winemall.order.orders.core.refunds.Receipt;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.Withdrawal;
 import com.winemall.order.orders.core.rules.LockedOrder;
@@ -462,11 +463,9 @@ public final class StoredOrder {
 
     public WithdrawalRules.Outcome receive(
             UUID withdrawal, Integer quantity, long deduction, boolean restock) {
-        return change(it ->
-                it.withdrawals()
-                        .receive(
-                                withdrawal,
-                                new Withdrawal.Receipt(quantity, deduction, restock, null, null)));
+        var line = new Receipt.Line(withdrawal, quantity, restock, null);
+        return change(
+                it -> it.receipts().receive(new Receipt(List.of(line), deduction, null, false)));
     }
 
     /// Closes the shop between these days after [#NOON], and goes to the first of them.

@@ -15,6 +15,7 @@ import com.winemall.order.orders.core.actions.OrderAction;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.tokens.Role;
 import java.lang.reflect.RecordComponent;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
@@ -100,7 +101,7 @@ class OrderActionsTest {
         assertThat(actions(OWNER, delivered).withdraw())
                 .isEqualTo(new ActionView(false, "NOT_WITHDRAWABLE", "NOTHING_TO_RETURN"));
 
-        inShop.then(it -> it.withdrawals().end(kept));
+        inShop.then(it -> it.withdrawals().end(List.of(kept)));
         delivered.refund(BAROLO, 1, true);
         assertThat(stateOf(inShop)).isEqualTo(DisplayStatus.ON_HOLD);
         assertThat(stateOf(delivered)).isEqualTo(DisplayStatus.WITHDRAWN);

@@ -194,8 +194,8 @@ final class OrderHistory {
         execute(
                 service,
                 """
-                insert into withdrawal (id, order_id, product_id, name, quantity, status, requested_at, settled_at)
-                select copy_order::uuid, copy_order::uuid, '%s', 'A wine', 1, 'REFUNDED', now() - age, now() - age
+                insert into withdrawal (id, return_id, order_id, product_id, name, quantity, status, requested_at, settled_at)
+                select copy_order::uuid, copy_order::uuid, copy_order::uuid, '%s', 'A wine', 1, 'REFUNDED', now() - age, now() - age
                 from %s
                 """
                         .formatted(

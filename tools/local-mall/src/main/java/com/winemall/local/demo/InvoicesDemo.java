@@ -17,6 +17,7 @@ import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -32,6 +33,7 @@ public final class InvoicesDemo extends LocalDemo {
     private static final int CUSTOMERS = 200;
     private static final int BOTTLES_EACH = 2;
     private static final int REFUNDS = 20;
+    private static final int CREDIT_NOTES = REFUNDS + 1;
     private static final long GOODWILL = 5_000;
     private static final int CRASH_AFTER_DOCUMENTS = 10;
     private static final int PAGE_SIZE = 100;
@@ -44,6 +46,7 @@ public final class InvoicesDemo extends LocalDemo {
             "D" + Long.toString(Instant.now().getEpochSecond(), 36).toUpperCase(Locale.ROOT) + "-";
 
     private final Map<String, Transfer> transfersByOrder = new ConcurrentHashMap<>();
+    private final Map<String, Customer> customersByOrder = new ConcurrentHashMap<>();
     private String wine = "";
     private long refunded;
 
@@ -71,6 +74,7 @@ public final class InvoicesDemo extends LocalDemo {
             confirm();
             killWhileIssuing();
             refund();
+            receiveReturn();
             checkTotals();
         } finally {
             saveSettings("invoices", original.get("invoices"));
@@ -130,6 +134,7 @@ public final class InvoicesDemo extends LocalDemo {
                         .expect(200)
                         .body();
         var reference = get(path + "/payment-methods", token).get("reference").asString();
+        customersByOrder.put(id, customer);
         transfersByOrder.put(
                 id, new Transfer(customer.name(), order.get("total").asLong(), reference));
     }
@@ -216,17 +221,46 @@ public final class InvoicesDemo extends LocalDemo {
                                     List.of(Map.of("productId", wine, "quantity", 1)));
             var key = Map.of("Idempotency-Key", "refund-" + orders.get(i));
             retry(() -> mall.get(path, admin), it -> statusOf(it).equals("PREPARING"));
-            var refund =
-                    retry(() -> mall.post(path + "/refunds", admin, body, key)).expect(201).body();
-            var settlement = "/api/payments/refunds/" + refund.get("id").asString() + "/settlement";
-            retry(() -> mall.post(settlement, admin, Map.of("settlement", "By transfer")))
-                    .expect(200);
-            refunded += refund.get("amount").asLong();
+            settle(retry(() -> mall.post(path + "/refunds", admin, body, key)).expect(201).body());
         }
     }
 
+    private void receiveReturn() {
+        step("A customer announces each bottle separately, and staff receive them as one return.");
+        var id = List.copyOf(transfersByOrder.keySet()).get(REFUNDS);
+        var path = "/api/orders/" + id;
+        retry(() -> mall.get(path, admin), it -> statusOf(it).equals("PREPARING"));
+        retry(() -> mall.post(path + "/readiness", admin, Map.of())).expect(200);
+        var handOver = Map.of("withoutCode", true, "identityChecked", true);
+        retry(() -> mall.post(path + "/collection", admin, handOver)).expect(200);
+
+        var token = Objects.requireNonNull(customersByOrder.get(id)).accessToken();
+        var bottle = Map.of("lines", List.of(Map.of("productId", wine, "quantity", 1)));
+        for (int i = 0; i < BOTTLES_EACH; i++) {
+            mall.post(path + "/returns", token, bottle).expect(201);
+        }
+        var open = get(path + "/withdrawals").at("/returns/0");
+        var lines =
+                open.at("/parts/0/lines")
+                        .valueStream()
+                        .map(it -> Map.of("id", it.get("id"), "restock", true))
+                        .toList();
+        var receipt = "/api/returns/" + open.get("id").asString() + "/receipt";
+        retry(() -> mall.post(receipt, admin, Map.of("lines", lines))).expect(200);
+
+        var refunds = get(path + "/refunds");
+        check("refunds for the return", 1, refunds.size());
+        refunds.forEach(this::settle);
+    }
+
+    private void settle(JsonNode refund) {
+        var settlement = "/api/payments/refunds/" + refund.get("id").asString() + "/settlement";
+        retry(() -> mall.post(settlement, admin, Map.of("settlement", "By transfer"))).expect(200);
+        refunded += refund.get("amount").asLong();
+    }
+
     private void checkTotals() throws InterruptedException {
-        await("all documents are issued", ISSUING, () -> issued() >= CUSTOMERS + REFUNDS);
+        await("all documents are issued", ISSUING, () -> issued() >= CUSTOMERS + CREDIT_NOTES);
         var orders =
                 transfersByOrder.keySet().stream().map(it -> get("/api/orders/" + it)).toList();
         var series = series();
@@ -243,11 +277,13 @@ public final class InvoicesDemo extends LocalDemo {
                 "paid orders with one payment record",
                 CUSTOMERS,
                 orders.stream()
-                        .filter(it -> it.get("status").asString().equals("PREPARING"))
+                        .filter(it ->
+                                List.of("PREPARING", "COLLECTED")
+                                        .contains(it.get("status").asString()))
                         .filter(it -> it.at("/offlinePayment/entries").size() == 1)
                         .count());
         check("invoices", CUSTOMERS, invoices.size());
-        check("credit notes", REFUNDS, creditNotes.size());
+        check("credit notes", CREDIT_NOTES, creditNotes.size());
         check("invoice total matches transfers", transferred, total(invoices));
         check("credit note total matches refunds", refunded, total(creditNotes));
         check(

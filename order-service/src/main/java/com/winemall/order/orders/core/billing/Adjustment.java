@@ -71,13 +71,14 @@ public record Adjustment(
                 null);
     }
 
-    /// Creates an adjustment that only restocks written-off units of a line, and refunds nothing.
-    public static Adjustment restocking(AdjustmentId id, Order order, LineItem line, Instant now) {
+    /// Creates an adjustment that only restocks written-off units of lines, and refunds nothing.
+    public static Adjustment restocking(
+            AdjustmentId id, Order order, List<LineItem> lines, Instant now) {
         return new Adjustment(
                 id,
                 order.id(),
                 order.version(),
-                List.of(line.withUnits(0)),
+                lines.stream().map(it -> it.withUnits(0)).toList(),
                 order.bill(),
                 order.bill(),
                 0,

@@ -2,10 +2,12 @@ package com.winemall.order.orders.core.billing;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.pricing.NamedSaving;
 import com.winemall.contracts.pricing.Repricing;
 import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.pricing.AmountFor;
 import com.winemall.order.orders.core.pricing.Bill;
+import com.winemall.order.orders.core.pricing.Deferral;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,22 +27,51 @@ public record BillChange(OrderId id, Box before, Box after, Repricing repricing,
     ///   fault
     public static BillChange without(
             Box before, OrderId id, List<OrderLine> units, List<OrderLine> byCustomer) {
+        var deferral = before.member(id).basis().deferred();
+        return without(before, id, new Removal(units, byCustomer), deferral, deferral);
+    }
+
+    /// @param granted what earlier refunds have deferred for the remaining units
+    /// @param deferral what is deferred after this change
+    static BillChange without(
+            Box before, OrderId id, Removal removed, Deferral granted, Deferral deferral) {
         var member = before.member(id);
-        if (member.basis().keepsNothing() && !units.isEmpty()) {
+        if (member.basis().keepsNothing() && !removed.units().isEmpty()) {
             // An order that has ended still shows its lines, but has nothing to remove.
             return between(id, before, before);
         }
-        var after = before.after(member.without(units, byCustomer));
-        var bill = after.member(id).bill();
-        var onSameTerms = member.without(units, List.of()).wines();
-        long lost = Math.max(0, bill.wines() - onSameTerms.total());
-        boolean keepsPromoCode =
-                after.member(id).keptTotals().counted() >= member.basis().promoCodeMinimum();
-        long savingLost =
-                keepsPromoCode ? lost : Math.clamp(onSameTerms.saving() - bill.saving(), 0, lost);
-        long deliveryAdded = Math.max(0, bill.deliveryCost() - member.bill().deliveryCost());
+        var after = before.after(member.without(removed, deferral));
+        var onSameTerms = member.without(removed.asShopsFault(), granted);
         return new BillChange(
-                id, before, after, new Repricing(savingLost, lost - savingLost, deliveryAdded), 0);
+                id,
+                before,
+                after,
+                repricing(member, onSameTerms.with(onSameTerms.wines()), after.member(id)),
+                0);
+    }
+
+    private static Repricing repricing(BoxMember before, BoxMember onSameTerms, BoxMember after) {
+        var bill = after.bill();
+        long lost = Math.max(0, bill.wines() - onSameTerms.bill().total());
+        boolean keepsPromoCode = after.keptTotals().counted() >= before.basis().promoCodeMinimum();
+        long savingLost =
+                keepsPromoCode
+                        ? lost
+                        : Math.clamp(onSameTerms.bill().saving() - bill.saving(), 0, lost);
+        return new Repricing(
+                savingLost,
+                lost - savingLost,
+                Math.max(0, bill.deliveryCost() - before.bill().deliveryCost()),
+                savingLost > 0 ? lostSavings(before, onSameTerms, after) : null,
+                before.bill().couponDiscount());
+    }
+
+    /// Returns the savings that have become smaller, as the order showed them before.
+    private static List<NamedSaving> lostSavings(
+            BoxMember before, BoxMember onSameTerms, BoxMember after) {
+        return before.savings().stream()
+                .filter(it -> after.savingNamed(it.name()) < onSameTerms.savingNamed(it.name()))
+                .toList();
     }
 
     /// Returns the change when staff override the refund amount. A lower amount is a deduction. A
@@ -92,7 +123,7 @@ public record BillChange(OrderId id, Box before, Box after, Repricing repricing,
         return before.member(id).isPaid() && refund() == 0 && repricing.total() > 0;
     }
 
-    long retained() {
+    public long retained() {
         return after.member(id).basis().deducted() - before.member(id).basis().deducted();
     }
 

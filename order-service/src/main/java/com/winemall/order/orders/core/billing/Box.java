@@ -73,7 +73,7 @@ public record Box(OrderId first, DeliveryRate rate, List<BoxMember> members)
     }
 
     /// Returns what the paid orders owe for their delivery together.
-    private long delivery() {
+    long delivery() {
         return Math.max(0, deliveryBeforeGoodwill() - deliveryGoodwill());
     }
 
@@ -90,7 +90,8 @@ public record Box(OrderId first, DeliveryRate rate, List<BoxMember> members)
         if (tariff(keptTotals()) == 0) {
             return 0;
         }
-        return Math.max(0, lowestTariff());
+        long deferred = paid().mapToLong(it -> it.basis().deferred().delivery()).sum();
+        return Math.max(0, lowestTariff() - deferred);
     }
 
     /// The orders are sorted, so that a search that is cut short always has the same result.

@@ -1,13 +1,16 @@
 package com.winemall.order.orders.core.billing;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.pricing.NamedSaving;
 import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.order.Billing;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.pricing.Bill;
 import com.winemall.order.orders.core.pricing.BillingBasis;
+import com.winemall.order.orders.core.pricing.Deferral;
 import com.winemall.order.orders.core.pricing.DiscountShares;
 import com.winemall.order.orders.core.pricing.LineItem;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -18,8 +21,8 @@ import java.util.stream.IntStream;
 /// An order as [Box] sees it, and the price of its wines. Amounts are in minor units.
 ///
 /// @param bill the last computed bill. A paid order cannot owe more than its total
-/// @param price the price of the wines before order-level goodwill. It may need a search, so it is
-///   computed once per basis
+/// @param price the price of the wines before order-level goodwill and a deferral. It may need a
+///   search, so it is computed once per basis
 @Internal
 @RecordBuilder
 public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, long price)
@@ -58,6 +61,22 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
     /// @param byCustomer the units removed by the customer's choice
     public BoxMember without(List<OrderLine> units, List<OrderLine> byCustomer) {
         return with(basis.without(units, byCustomer, isPaid()));
+    }
+
+    BoxMember without(Removal removed, Deferral deferral) {
+        return with(
+                basis.deferring(deferral).without(removed.units(), removed.byCustomer(), isPaid()));
+    }
+
+    List<NamedSaving> savings() {
+        return basis.savingsByName(bill);
+    }
+
+    long savingNamed(LocalizedText name) {
+        return savings().stream()
+                .filter(it -> it.name().equals(name))
+                .mapToLong(NamedSaving::amount)
+                .sum();
     }
 
     boolean isPaid() {
@@ -148,7 +167,8 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
         return basis.promoCodeLapsed()
                 || (!basis.keepsNothing()
                         && kept.counted() < basis.promoCodeMinimum()
-                        && price() == kept.price());
+                        && price() == kept.price()
+                        && basis.deferred().discounts().isEmpty());
     }
 
     /// Returns the bill of the kept wines, without delivery.
@@ -160,10 +180,23 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
                 more < 0
                         ? retaining(withCoupon.lines(), -more)
                         : DiscountShares.remove(withCoupon.lines(), more, this::lossWithoutCoupon);
+        lines = lines.stream().map(it -> withDeferral(it, withCoupon)).toList();
         if (hasPromoCodeLapsed()) {
             lines = lines.stream().map(LineItem::withDiscountAsGoodwill).toList();
         }
-        return Bill.of(DiscountShares.addGoodwill(lines, Math.min(basis.goodwill(), price)), 0);
+        long goodwill = Math.min(basis.goodwill(), Bill.of(lines, 0).total());
+        return Bill.of(DiscountShares.addGoodwill(lines, goodwill), 0);
+    }
+
+    /// Gives a line the discount back that its awaited units keep, the promo code's part first.
+    private LineItem withDeferral(LineItem line, Bill withCoupon) {
+        long deferred = Math.min(basis.deferred().discountOf(line.productId()), line.price());
+        if (deferred <= 0) {
+            return line;
+        }
+        long couponLost = withCoupon.lineOf(line.productId()).couponShare() - line.couponShare();
+        long coupon = basis.offersSavings() ? Math.clamp(couponLost, 0, deferred) : deferred;
+        return line.plusCouponShare(coupon).plusSaving(deferred - coupon);
     }
 
     /// Adds the discount that the customer would have had by keeping more units.

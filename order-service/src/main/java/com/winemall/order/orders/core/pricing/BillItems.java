@@ -53,6 +53,33 @@ public record BillItems(Bill bill, OrderItems items, Map<ProductId, Integer> kep
         return linesOf(items.removed(before, after));
     }
 
+    /// Returns the lines of all that is not refunded.
+    public List<PricedLine> keptLines() {
+        return linesOf(items.remaining(kept));
+    }
+
+    /// Returns the lines of some of the kept units. Those that the order no longer has count as its
+    /// last ones.
+    public List<PricedLine> linesAmongKept(List<OrderLine> units) {
+        var rest = without(units);
+        return linesOf(items.removed(rest.with(units).kept, rest.kept));
+    }
+
+    /// Returns these items as if the units were refunded.
+    public BillItems without(List<OrderLine> units) {
+        var rest = new HashMap<>(kept);
+        units.forEach(
+                it -> rest.merge(it.productId(), it.quantity(), (a, b) -> Math.max(0, a - b)));
+        return new BillItems(bill, items, rest);
+    }
+
+    /// Returns these items as if refunded units were still kept.
+    public BillItems with(List<OrderLine> units) {
+        var more = new HashMap<>(kept);
+        units.forEach(it -> more.merge(it.productId(), it.quantity(), Integer::sum));
+        return new BillItems(bill, items, more);
+    }
+
     /// An order that was lost before it got its prices can still have a refund.
     private List<PricedLine> linesOf(List<OrderItems.Item> parts) {
         return bill.lines().stream().anyMatch(it -> it.title() == null)

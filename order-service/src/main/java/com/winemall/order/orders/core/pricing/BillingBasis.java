@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 ///   priced; null if there were none
 /// @param dissolvesCases true if the bottles of an incomplete mixed case are singles, as in a new
 ///   basket; null if they get no automatic discount. It is stored so that a bill never changes
+/// @param deferral what is not charged while the rest of a return is awaited; null if nothing is
 @RecordBuilder
 public record BillingBasis(
         long promoCodeMinimum,
@@ -42,7 +43,8 @@ public record BillingBasis(
         long deliveryGoodwill,
         long deducted,
         @Nullable PriceTerms priceTerms,
-        @Nullable Boolean dissolvesCases)
+        @Nullable Boolean dissolvesCases,
+        @Nullable Deferral deferral)
         implements BillingBasisBuilder.With {
 
     public static final BillingBasis NONE = of(0, false);
@@ -54,7 +56,7 @@ public record BillingBasis(
     /// Returns what has to be stored beside a bill that the saga has just priced.
     public static BillingBasis of(long promoCodeMinimum, boolean isSentForFree) {
         return new BillingBasis(
-                promoCodeMinimum, false, isSentForFree, List.of(), 0, 0, 0, null, null);
+                promoCodeMinimum, false, isSentForFree, List.of(), 0, 0, 0, null, null, null);
     }
 
     /// Fills in the lines from the bill if they are not stored yet. That is the case until the bill
@@ -69,10 +71,36 @@ public record BillingBasis(
     /// @param byCustomer the units removed by the customer's choice; the others are the shop's
     ///   fault
     public BillingBasis without(List<OrderLine> units, List<OrderLine> byCustomer, boolean isPaid) {
-        return with(
-                lines.stream()
-                        .map(it -> it.without(it.countIn(units), it.countIn(byCustomer), isPaid))
-                        .toList());
+        var rest =
+                with(
+                        lines.stream()
+                                .map(it ->
+                                        it.without(
+                                                it.countIn(units), it.countIn(byCustomer), isPaid))
+                                .toList());
+        return rest.keepsNothing() ? rest.deferring(Deferral.NONE) : rest;
+    }
+
+    public Deferral deferred() {
+        return Objects.requireNonNullElse(deferral, Deferral.NONE);
+    }
+
+    public BillingBasis deferring(Deferral next) {
+        return withDeferral(next.total() == 0 ? null : next);
+    }
+
+    /// Turns all but a part of the deferral into goodwill, which leaves the order's total as it is.
+    public BillingBasis waivingAllBut(Deferral rest) {
+        var all = deferred();
+        return deferring(rest)
+                .plusGoodwill(all.delivery() - rest.delivery(), new AmountFor.Delivery())
+                .with(
+                        lines.stream()
+                                .map(it ->
+                                        it.plusGoodwill(
+                                                all.discountOf(it.productId)
+                                                        - rest.discountOf(it.productId)))
+                                .toList());
     }
 
     public BillingBasis plusGoodwill(long amount, AmountFor subject) {
@@ -341,10 +369,7 @@ public record BillingBasis(
         }
 
         private int countIn(List<OrderLine> units) {
-            return units.stream()
-                    .filter(it -> it.productId().equals(productId))
-                    .mapToInt(OrderLine::quantity)
-                    .sum();
+            return OrderLine.quantityOf(productId, units);
         }
 
         private Line without(int units, int byCustomer, boolean isPaid) {

@@ -46,6 +46,18 @@ public final class DiscountShares {
         return split(lines, discount, atStake, (line, part) -> line.plusCouponShare(-part));
     }
 
+    /// Splits an amount by weight. If no line has any, there are no shares.
+    public static List<Deferral.Share> prorate(
+            List<LineItem> lines, long amount, ToLongFunction<LineItem> weight) {
+        return lines.stream().mapToLong(weight).sum() == 0
+                ? List.of()
+                : parts(
+                        lines,
+                        amount,
+                        weight,
+                        (it, part) -> new Deferral.Share(it.productId(), part));
+    }
+
     private static List<LineItem> split(
             List<LineItem> lines,
             long amount,
@@ -58,7 +70,16 @@ public final class DiscountShares {
         if (amount < 0 || amount > all) {
             throw new IllegalArgumentException("no discount of %d on %d".formatted(amount, all));
         }
-        List<LineItem> changed = new ArrayList<>(lines.size());
+        return parts(lines, amount, weight, withPart);
+    }
+
+    private static <T> List<T> parts(
+            List<LineItem> lines,
+            long amount,
+            ToLongFunction<LineItem> weight,
+            BiFunction<LineItem, Long, T> withPart) {
+        long all = lines.stream().mapToLong(weight).sum();
+        List<T> changed = new ArrayList<>(lines.size());
         long cumulativeWeight = 0;
         long cumulativeAmount = 0;
         for (var line : lines) {

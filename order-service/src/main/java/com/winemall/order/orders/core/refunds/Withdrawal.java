@@ -7,28 +7,35 @@ import com.winemall.contracts.order.WithdrawalReason;
 import com.winemall.contracts.pricing.PricedLine;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A return. If only some units are received or refunded, they keep this ID and the remainder
-/// becomes a separate return.
+/// A line of a return: units of one wine. If only some of them are received or refunded, they keep
+/// this ID and the remainder becomes another line.
 ///
-/// @param id the return ID
+/// @param id the line ID
+/// @param returnId the ID of the return that has this line
 /// @param orderId the order ID
 /// @param productId the product ID
 /// @param name the wine's name
-/// @param quantity the number of units in the return
-/// @param status the return status. `ENDED` means closed without a refund
+/// @param quantity the number of units
+/// @param status the line status. `ENDED` means closed without a refund
 /// @param requestedAt when the return was requested
 /// @param settledAt when the return was refunded or closed
 /// @param refundedInAdvance whether the units were refunded and have not yet been received
-/// @param deduction the amount withheld from the refund, in minor units of the shop's currency
+/// @param deduction the amount withheld from the refund, in minor units of the shop's currency. If
+///   several lines were received together, the first has all of it
+/// @param waived the discount and delivery cost that the shop gave up because these units did not
+///   follow an earlier part, in minor units of the shop's currency. If several lines were closed
+///   together, the first has all of it
 /// @param reason the return reason, as given by the customer or corrected by staff
 /// @param late whether it was requested after the withdrawal period, so that staff may decline it
 @RecordBuilder
 public record Withdrawal(
         UUID id,
+        UUID returnId,
         OrderId orderId,
         ProductId productId,
         String name,
@@ -38,12 +45,14 @@ public record Withdrawal(
         @Nullable Instant settledAt,
         boolean refundedInAdvance,
         long deduction,
+        long waived,
         WithdrawalReason reason,
         boolean late)
         implements WithdrawalBuilder.With {
 
     public static Withdrawal requested(
             UUID id,
+            UUID returnId,
             OrderId order,
             PricedLine line,
             int quantity,
@@ -52,6 +61,7 @@ public record Withdrawal(
             Instant now) {
         return new Withdrawal(
                 id,
+                returnId,
                 order,
                 line.productId(),
                 line.title().en(),
@@ -60,6 +70,7 @@ public record Withdrawal(
                 now,
                 null,
                 false,
+                0,
                 0,
                 reason,
                 late);
@@ -70,8 +81,16 @@ public record Withdrawal(
         return status == Status.REQUESTED || refundedInAdvance;
     }
 
+    public boolean wasEndedAt(Instant time) {
+        return status == Status.ENDED && time.equals(settledAt);
+    }
+
     public OrderLine units() {
         return new OrderLine(productId, quantity);
+    }
+
+    public static List<OrderLine> unitsOf(List<Withdrawal> lines) {
+        return lines.stream().map(Withdrawal::units).toList();
     }
 
     public Withdrawal part(UUID partId, int units) {
@@ -109,18 +128,4 @@ public record Withdrawal(
         /// The customer keeps the bottles, or they could not be accepted.
         ENDED
     }
-
-    /// What staff record when they receive returned bottles.
-    ///
-    /// @param quantity the units received; null for all units of the return
-    /// @param deduction the amount withheld from the refund, in minor units
-    /// @param restock whether they are sold again
-    /// @param message the message sent to the customer with the refund
-    /// @param reason the return reason; null keeps the customer's
-    public record Receipt(
-            @Nullable Integer quantity,
-            long deduction,
-            boolean restock,
-            @Nullable String message,
-            @Nullable WithdrawalReason reason) {}
 }

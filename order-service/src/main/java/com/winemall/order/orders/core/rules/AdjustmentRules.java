@@ -3,6 +3,7 @@ package com.winemall.order.orders.core.rules;
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.order.WithdrawalReason;
 import com.winemall.order.orders.core.actions.OrderAction;
 import com.winemall.order.orders.core.billing.AdjustOrder;
@@ -10,8 +11,9 @@ import com.winemall.order.orders.core.billing.AdjustOrder.Outcome;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.billing.AdjustmentId;
 import com.winemall.order.orders.core.billing.BillChange;
-import com.winemall.order.orders.core.billing.Box;
 import com.winemall.order.orders.core.billing.Quote;
+import com.winemall.order.orders.core.billing.Removal;
+import com.winemall.order.orders.core.billing.ReturnPricing;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.Payment;
@@ -21,8 +23,10 @@ import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.pricing.LineSplit;
 import com.winemall.order.orders.core.refunds.Withdrawal;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The rules for partial cancellations and refunds. An unshipped order with nothing left is
@@ -31,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record AdjustmentRules(Order order, OrderBatch batch) {
 
-    private static final String FOR_NOTHING =
+    static final String FOR_NOTHING =
             "Nothing would be refunded, because the rest would lose a discount or free delivery that is worth as much as these bottles";
 
     /// Cancels and refunds lines of an unshipped order. If the customer cancels, the minimums for
@@ -84,7 +88,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
             return notPossible(FOR_NOTHING);
         }
         withdrawals().refunded(withdrawn, null, false);
-        return adjust(split, true, difference, cancellation.note(), cancellation.message());
+        return adjust(split, Map.of(), difference, cancellation.note(), cancellation.message());
     }
 
     /// Delivery is priced by bottles, so goods alone would ship free.
@@ -139,7 +143,12 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
                         order.status().isDispatched() && !request.restock());
         return endsWith(split)
                 ? end(split, refundable, request)
-                : adjust(split, request.restock(), difference, request.reason(), request.message());
+                : adjust(
+                        split,
+                        writtenOff(split, request),
+                        difference,
+                        request.reason(),
+                        request.message());
     }
 
     /// If staff refund units in full, the shop takes the return upon itself. The rest then keeps
@@ -152,49 +161,26 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
             return Optional.of(change);
         }
         var inFull =
-                BillChange.without(change.before(), order.id(), split.removedUnits(), List.of());
+                withdrawals()
+                        .billChange(new Removal(split.removedUnits(), List.of()), withdrawn, false);
         boolean isInFull = change.refund() < inFull.refund() && inFull.refund() <= amount;
         return (isInFull ? inFull : change).refunding(amount, request.amountFor());
     }
 
-    /// Refunds units that the customer has returned. Units that refund nothing by themselves are
-    /// accepted only if they raise the refund of the other open returns.
-    ///
-    /// @param others the returns that stay open
-    Outcome refundReturned(
-            OrderLine units,
-            WithdrawalReason reason,
-            Withdrawal.Receipt receipt,
-            List<Withdrawal> others) {
-        var rejection = refundRejection();
-        if (rejection.isPresent()) {
-            return rejection.get();
-        }
-        var split = LineSplit.of(order.lines(), List.of(units)).orElse(null);
-        if (split == null) {
-            return tooManyBottles();
-        }
-        var change = without(split, List.of(), reason);
-        if (change.isForNothing()
-                && returning(change.after(), others).refund()
-                        <= returning(change.before(), others).refund()) {
-            return notPossible(FOR_NOTHING);
-        }
-        if (receipt.deduction() > change.refund()) {
-            return new Outcome.TooMuch("At most " + change.refund() + " can be deducted");
-        }
-        var difference =
-                change.refunding(change.refund() - receipt.deduction(), new AmountFor.WholeOrder())
-                        .orElseThrow();
-        return adjust(split, receipt.restock(), difference, "withdrawal", receipt.message());
-    }
-
     /// Restocks units that were refunded, and therefore written off, before they arrived.
-    void restock(OrderLine units) {
-        var line = order.bill().lineOf(units.productId());
-        order.setBill(order.bill().with(line.plusWrittenOff(-units.quantity())));
-        requestStockSettlement(
-                Adjustment.restocking(new AdjustmentId(batch.ids.get()), order, line, batch.now));
+    ///
+    /// @param writtenOff the change of each wine's written-off units, which is negative
+    void restock(Map<ProductId, Integer> writtenOff) {
+        if (!writtenOff.isEmpty()) {
+            writeOff(writtenOff);
+            var lines =
+                    order.lines().stream()
+                            .filter(it -> writtenOff.containsKey(it.productId()))
+                            .toList();
+            requestStockSettlement(
+                    Adjustment.restocking(
+                            new AdjustmentId(batch.ids.get()), order, lines, batch.now));
+        }
     }
 
     /// Previews what the customer would pay or be refunded after cancelling these units, or
@@ -214,8 +200,10 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
                         ? List.<OrderLine>of()
                         : lines;
         return LineSplit.of(order.lines(), lines)
-                .filter(it -> it.keeps(unitsOf(earlier)))
-                .map(_ -> returning(billing().box(), earlier))
+                .filter(it -> it.keeps(Withdrawal.unitsOf(earlier)))
+                .map(_ ->
+                        new ReturnPricing(billing().box(), order.id())
+                                .whole(OpenWithdrawals.removalOf(earlier)))
                 .map(it -> BillChange.without(it.after(), order.id(), lines, byCustomer).quote());
     }
 
@@ -238,7 +226,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
                 .map(BillChange::quote);
     }
 
-    private Optional<Outcome> refundRejection() {
+    Optional<Outcome> refundRejection() {
         return batch.staffActions(order)
                 .refusalOf(OrderAction.REFUND)
                 .map(it -> notPossible(it.detail()))
@@ -259,28 +247,17 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
     private BillChange without(
             LineSplit split, List<Withdrawal> withdrawn, @Nullable WithdrawalReason reason) {
         var units = split.removedUnits();
-        var byCustomer = returnedByChoice(withdrawn);
+        var byCustomer = OpenWithdrawals.removalOf(withdrawn).byCustomer();
         if (reason != null) {
             byCustomer = reason.isMerchantFault() ? List.of() : units;
         }
-        return BillChange.without(billing().box(), order.id(), units, byCustomer);
+        return withdrawals().billChange(new Removal(units, byCustomer), withdrawn, false);
     }
 
-    private BillChange returning(Box box, List<Withdrawal> withdrawn) {
-        return BillChange.without(box, order.id(), unitsOf(withdrawn), returnedByChoice(withdrawn));
-    }
-
-    private static List<OrderLine> returnedByChoice(List<Withdrawal> withdrawn) {
-        return unitsOf(withdrawn.stream().filter(it -> !it.reason().isMerchantFault()).toList());
-    }
-
-    private static List<OrderLine> unitsOf(List<Withdrawal> withdrawn) {
-        return withdrawn.stream().map(Withdrawal::units).toList();
-    }
-
-    private Outcome adjust(
+    /// @param writtenOff the change of each wine's written-off units
+    Outcome.Adjusted adjust(
             LineSplit split,
-            boolean restock,
+            Map<ProductId, Integer> writtenOff,
             BillChange difference,
             @Nullable String reason,
             @Nullable String message) {
@@ -289,9 +266,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         }
         billing().settleOthers(difference.before(), difference.after());
         billing().store(difference.after().member(order.id()));
-        if (!restock) {
-            writeOff(split);
-        }
+        writeOff(writtenOff);
         var adjustment = billing().refund(difference, split.removed()).withNotes(reason, message);
         requestStockSettlement(adjustment);
         return new Outcome.Adjusted(order, adjustment);
@@ -325,9 +300,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
                                 .refund(difference, split.removed())
                                 .withNotes(request.reason(), request.message())
                                 .with(batch.now, null));
-        if (!request.restock()) {
-            writeOff(split);
-        }
+        writeOff(writtenOff(split, request));
         // The cancellation has no message for the customer, because the refund carries it.
         new ConsequenceRules(order, batch)
                 .end(
@@ -336,11 +309,20 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         return new Outcome.Adjusted(order, adjustment);
     }
 
-    private void writeOff(LineSplit split) {
-        for (var units : split.removed()) {
-            var line = order.bill().lineOf(units.productId());
-            order.setBill(order.bill().with(line.plusWrittenOff(units.quantity())));
-        }
+    private static Map<ProductId, Integer> writtenOff(LineSplit split, AdjustOrder request) {
+        return request.restock()
+                ? Map.of()
+                : split.removed().stream()
+                        .collect(
+                                Collectors.toMap(
+                                        LineItem::productId, LineItem::quantity, Integer::sum));
+    }
+
+    private void writeOff(Map<ProductId, Integer> changes) {
+        changes.forEach((wine, units) -> {
+            var line = order.bill().lineOf(wine);
+            order.setBill(order.bill().with(line.plusWrittenOff(units)));
+        });
     }
 
     /// Publishes the adjustment, and schedules a retry until its stock is settled.

@@ -55,6 +55,10 @@ public record LockedOrder(Order order, OrderBatch batch) {
         return new WithdrawalRules(order, batch);
     }
 
+    public ReceiptRules receipts() {
+        return new ReceiptRules(order, batch);
+    }
+
     public ReplacementRules replacements() {
         return new ReplacementRules(order, batch);
     }

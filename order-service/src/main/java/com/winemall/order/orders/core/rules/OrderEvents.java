@@ -29,6 +29,7 @@ import com.winemall.order.orders.core.payments.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.pricing.Bill;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.refunds.Refund;
+import com.winemall.order.orders.core.refunds.Withdrawal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -189,12 +190,26 @@ final class OrderEvents {
     }
 
     /// @param adjustment the adjustment being refunded; null for an ended order's final refund
+    /// @param returned the lines of the order's returns
     static OrderEvent refunded(
             Order order,
             long version,
             Refund refund,
             @Nullable Adjustment adjustment,
-            boolean inFull) {
+            boolean inFull,
+            List<Withdrawal> returned) {
+        var awaited =
+                Withdrawal.unitsOf(
+                        returned.stream()
+                                .filter(it -> it.status() == Withdrawal.Status.REQUESTED)
+                                .toList());
+        var notReceived =
+                Withdrawal.unitsOf(
+                        returned.stream()
+                                .filter(it ->
+                                        adjustment != null
+                                                && it.wasEndedAt(adjustment.requestedAt()))
+                                .toList());
         boolean isEnded = order.status().isEnded();
         var items = order.billing().items();
         var ofOrder = isEnded ? items(order) : List.<PricedLine>of();
@@ -214,7 +229,7 @@ final class OrderEvents {
                         : items.linesRemovedFrom(
                                 adjustment.before(),
                                 adjustment.removed().stream().map(LineItem::toOrderLine).toList()),
-                isEnded ? List.of() : items(order),
+                isEnded ? List.of() : items.without(awaited).keptLines(),
                 ifPositive(adjustment == null ? deliveryForBox : adjustment.repriced()),
                 adjustment == null ? null : ifPositive(adjustment.retained()),
                 ifPositive(
@@ -226,7 +241,9 @@ final class OrderEvents {
                 order.billing().basis().hasRefundedUnits() ? items.boughtLines() : null,
                 adjustment == null
                         ? new Repricing(0, 0, deliveryForBox).orNull()
-                        : adjustment.repricing());
+                        : adjustment.repricing(),
+                awaited.isEmpty() ? null : items.linesAmongKept(awaited),
+                notReceived.isEmpty() ? null : items.linesAmongKept(notReceived));
     }
 
     /// @param paysOrder whether the money has started the order's payment, which is confirmed

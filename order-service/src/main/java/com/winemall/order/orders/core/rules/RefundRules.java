@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core.rules;
 
+import com.winemall.contracts.order.OrderEvent;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.payments.PaymentProvider.RefundResponse;
@@ -7,6 +8,7 @@ import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundState;
 import com.winemall.order.orders.core.refunds.ReturnedMoney.Kind;
+import com.winemall.order.orders.core.refunds.Withdrawal;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -89,14 +91,7 @@ public record RefundRules(Order order, OrderBatch batch) {
             order.revision().touch();
             book(before, after);
             switch (after.state()) {
-                case REFUNDED, SETTLED ->
-                        batch.publish(
-                                OrderEvents.refunded(
-                                        order,
-                                        order.version(),
-                                        after,
-                                        adjustmentOf(after),
-                                        isFullyRefunded()));
+                case REFUNDED, SETTLED -> batch.publish(refundedEvent(after, order.version()));
                 case FAILED ->
                         batch.publish(
                                 OrderEvents.refundFailed(
@@ -106,6 +101,14 @@ public record RefundRules(Order order, OrderBatch batch) {
             }
         }
         return batch.refunds.put(after);
+    }
+
+    OrderEvent refundedEvent(Refund refund, long version) {
+        // Bottles that have not left the shop are not awaited.
+        var returned =
+                order.status().isDispatched() ? batch.withdrawals.of(order) : List.<Withdrawal>of();
+        return OrderEvents.refunded(
+                order, version, refund, adjustmentOf(refund), isFullyRefunded(), returned);
     }
 
     private void book(Refund before, Refund after) {

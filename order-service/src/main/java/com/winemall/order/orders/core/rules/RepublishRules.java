@@ -196,12 +196,7 @@ public record RepublishRules(Order order, OrderBatch batch) {
                         new Republished(
                                 "ORDER_REFUNDED " + refund.amount() + " " + number,
                                 refund.since(),
-                                OrderEvents.refunded(
-                                        order,
-                                        version,
-                                        refund,
-                                        adjustment,
-                                        rules.isFullyRefunded())));
+                                rules.refundedEvent(refund, version)));
             }
         }
     }

@@ -31,7 +31,7 @@ class LapsingTermsTest {
     void
             a_customer_who_cancels_the_dear_wine_pays_the_full_price_of_the_cheap_one_and_its_delivery() {
         assertThat(quote(it, BAROLO))
-                .isEqualTo(new Quote(0, 33_000, new Repricing(0, 9_000, 3_000), 0));
+                .isEqualTo(new Quote(0, 33_000, new Repricing(0, 9_000, 3_000, null, 99_000L), 0));
         it.assertUnchanged();
 
         it.cancel(BY_CUSTOMER, BAROLO, 1);
@@ -117,7 +117,8 @@ class LapsingTermsTest {
                 anOrderOf(TO_ADDRESS, 93_000, 300_000L, almaviva(1, 20_000), barolo(1, 290_000))
                         .paid();
         assertThat(quote(barely, ALMAVIVA))
-                .isEqualTo(new Quote(0, 217_000, new Repricing(0, 14_000, 0), 73_000));
+                .isEqualTo(
+                        new Quote(0, 217_000, new Repricing(0, 14_000, 0, null, 93_000L), 73_000));
         assertThat(barely.cancel(BY_CUSTOMER, ALMAVIVA, 1))
                 .isInstanceOf(AdjustOrder.Outcome.NotPossible.class);
         barely.assertUnchanged();

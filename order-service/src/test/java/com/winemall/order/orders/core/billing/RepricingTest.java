@@ -6,10 +6,12 @@ import static com.winemall.order.orders.core.StoredOrder.aDozen;
 import static com.winemall.order.orders.core.StoredOrder.aDozenWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.WithdrawalReason;
+import com.winemall.contracts.pricing.NamedSaving;
 import com.winemall.contracts.pricing.PromoCodeTerms;
 import com.winemall.contracts.pricing.Repricing;
 import com.winemall.contracts.pricing.WineSelection;
@@ -24,7 +26,13 @@ class RepricingTest {
     @Test
     void the_quote_the_adjustment_and_the_refund_all_name_the_lost_case_discount() {
         var order = aDozen().paid();
-        var lost = new Repricing(18_000, 0, 0);
+        var lost =
+                new Repricing(
+                        18_000,
+                        0,
+                        0,
+                        List.of(new NamedSaving(LocalizedText.of("Any twelve"), 24_000)),
+                        null);
         var three = List.of(new OrderLine(ALMAVIVA, 3));
 
         var quote =

@@ -10,20 +10,29 @@ import static com.winemall.order.orders.core.StoredOrder.anOrderOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.contracts.order.WithdrawalReason;
+import com.winemall.contracts.pricing.NamedSaving;
 import com.winemall.contracts.pricing.Repricing;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.rules.WithdrawalRules.Outcome;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Twelve bottles cost 216,000 won with their discount, and eleven would cost 220,000.
 class ReturnWithoutRefundTest {
 
-    private static final Repricing THE_WHOLE_BOTTLE = new Repricing(18_000, 0, 0);
+    private static final Repricing THE_WHOLE_BOTTLE =
+            new Repricing(
+                    18_000,
+                    0,
+                    0,
+                    List.of(new NamedSaving(LocalizedText.of("Any twelve"), 24_000)),
+                    null);
 
     private final StoredOrder dozen = aDozen().delivered();
 

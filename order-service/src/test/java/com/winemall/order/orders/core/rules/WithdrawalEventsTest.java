@@ -44,7 +44,7 @@ class WithdrawalEventsTest {
                                 null,
                                 null));
 
-        stored.then(it -> it.withdrawals().reject(id, "It was opened."));
+        stored.then(it -> it.withdrawals().reject(List.of(id), "It was opened."));
 
         assertThat(stored.batch.events())
                 .containsExactly(
@@ -58,8 +58,9 @@ class WithdrawalEventsTest {
                                 NOON,
                                 null,
                                 null,
+                                null,
                                 null));
-        stored.then(it -> it.withdrawals().reject(id, "It was opened.")).assertUnchanged();
+        stored.then(it -> it.withdrawals().reject(List.of(id), "It was opened.")).assertUnchanged();
     }
 
     @Test
@@ -75,7 +76,7 @@ class WithdrawalEventsTest {
     void a_customer_who_keeps_the_wine_is_not_notified_of_a_rejection() {
         var id = withdraw();
 
-        stored.then(it -> it.withdrawals().end(id));
+        stored.then(it -> it.withdrawals().end(List.of(id)));
 
         assertThat(stored.event(WithdrawalEnded.class).rejected()).isFalse();
     }

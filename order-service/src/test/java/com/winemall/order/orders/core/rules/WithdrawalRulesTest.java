@@ -210,10 +210,10 @@ class WithdrawalRulesTest {
         var first = packed.requestWithdrawal(BAROLO, 1);
         var second = packed.requestWithdrawal(BAROLO, 1);
 
-        packed.then(locked -> locked.withdrawals().end(first));
+        packed.then(locked -> locked.withdrawals().end(List.of(first)));
         assertThat(packed.order.hold()).isEqualTo(FulfilmentHold.WITHDRAWAL);
 
-        packed.then(locked -> locked.withdrawals().reject(second, "Agreed by phone"));
+        packed.then(locked -> locked.withdrawals().reject(List.of(second), "Agreed by phone"));
         assertThat(packed.order.hold()).isNull();
     }
 
@@ -279,8 +279,8 @@ class WithdrawalRulesTest {
     private Outcome end(UUID withdrawal, boolean byStaff) {
         return it.change(locked ->
                 byStaff
-                        ? locked.withdrawals().reject(withdrawal, null)
-                        : locked.withdrawals().end(withdrawal));
+                        ? locked.withdrawals().reject(List.of(withdrawal), null)
+                        : locked.withdrawals().end(List.of(withdrawal)));
     }
 
     private AdjustOrder.Outcome refundOthers(int quantity) {

@@ -1,0 +1,2 @@
+drop index concurrently if exists withdrawal_return;
+create index concurrently withdrawal_return on withdrawal (return_id);
