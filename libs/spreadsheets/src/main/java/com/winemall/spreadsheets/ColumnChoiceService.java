@@ -84,7 +84,7 @@ public class ColumnChoiceService {
     /// columns. [#preview] proposes that choice, so that the merchant sees its values first.
     ///
     /// @throws ProblemException `INVALID_REQUEST` if the choice does not fit the file, or leaves a
-    ///   question open ([MappedFile#checked])
+    ///   question open ([FileChecks])
     public MappedFile read(ImportLayout layout, Spreadsheet sheets, ColumnChoice choice) {
         return ColumnMapping.map(layout, sheets, choice, saved(layout, titleKeys(sheets)))
                 .checked();

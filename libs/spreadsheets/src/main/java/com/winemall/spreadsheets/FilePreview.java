@@ -79,7 +79,7 @@ public record FilePreview(
     }
 
     private static List<FileSheet> sheets(MappedFile file) {
-        boolean isOpen = file.needsSheets();
+        boolean isOpen = new FileChecks(file).needsSheets();
         return file.sheet().file().sheets().stream()
                 .map(it ->
                         new FileSheet(

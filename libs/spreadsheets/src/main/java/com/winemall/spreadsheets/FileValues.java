@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -20,12 +21,12 @@ public record FileValues(int row, List<FileValue> values) {
     private static final int TEXT_LENGTH_MAX = 100;
 
     public static Builder of(MappedFile.Row row) {
-        return of(row.number(), row::get);
+        return new Builder(row.number(), row::get, row::awaitsDecimalMark);
     }
 
     /// @param cells a function that returns the text that the file has for a field
     public static Builder of(int row, UnaryOperator<String> cells) {
-        return new Builder(row, cells);
+        return new Builder(row, cells, _ -> false);
     }
 
     /// Collects the results of an import's own reader, so that the preview cannot differ from it.
@@ -33,17 +34,22 @@ public record FileValues(int row, List<FileValue> values) {
 
         private final int row;
         private final UnaryOperator<String> cells;
+        private final Predicate<String> isOpen;
         private final List<FileValue> values = new ArrayList<>();
 
-        private Builder(int row, UnaryOperator<String> cells) {
+        private Builder(int row, UnaryOperator<String> cells, Predicate<String> isOpen) {
             this.row = row;
             this.cells = cells;
+            this.isOpen = isOpen;
         }
 
         /// @param value null if the import takes no value from the field's cell
         public Builder with(String field, @Nullable Object value) {
             return switch (value) {
-                case null -> cell(field, ValueKind.UNUSED);
+                case null ->
+                        cell(
+                                field,
+                                isOpen.test(field) ? ValueKind.OPEN_QUESTION : ValueKind.UNUSED);
                 case LocalDate day -> add(field, ValueKind.DAY, day.toString());
                 case Instant time -> add(field, ValueKind.INSTANT, time.toString());
                 case BigDecimal number -> add(field, ValueKind.NUMBER, number.toPlainString());

@@ -1,12 +1,11 @@
 package com.winemall.spreadsheets;
 
 import com.winemall.spreadsheets.cells.SerialDates;
-import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -91,11 +90,13 @@ public final class MappedFile {
         return rows().stream().limit(FileValues.ROWS_MAX).toList();
     }
 
-    /// Returns the rows above the header row, and that row.
-    public List<SpreadsheetReader.Row> heading() {
-        return sheet.file().rows().stream()
-                .takeWhile(it -> it.number() <= sheet.titles().number())
-                .toList();
+    /// Returns the rows above the header row of each sheet, and that row, by the sheet's first row
+    /// number.
+    public Map<Integer, List<SpreadsheetReader.Row>> headings() {
+        return sheet.file().readSheets().stream()
+                .collect(
+                        Collectors.toMap(
+                                it -> Objects.requireNonNull(it.firstRow()), sheet::heading));
     }
 
     /// Returns the field's cells that have a decimal point only because the workbook stores them as
@@ -177,86 +178,14 @@ public final class MappedFile {
                 .toList();
     }
 
-    /// @throws ProblemException `INVALID_REQUEST` if a required field has no column, or letters of
-    ///   a chosen cell are lost. Also if it is open which sheets or rows count, or what a quantity
-    ///   means
+    /// @throws ProblemException `INVALID_REQUEST` if the file fails one of the [FileChecks]
     MappedFile checked() {
-        if (needsSheets()) {
-            var sheets =
-                    sheet.file().sheets().stream().map(it -> it.number() + " (" + it.name() + ")");
-            throw SpreadsheetError.SEVERAL_SHEETS.problemWithAdvice(
-                    "choose among "
-                            + sheets.collect(Collectors.joining(", "))
-                            + " with the parameter sheets");
-        }
-        var missing =
-                layout.fields().stream()
-                        .filter(it -> it.isRequired() && !has(it.name()))
-                        .map(it ->
-                                new InvalidField(
-                                        origin == Origin.CHOSEN ? "columns" : "body",
-                                        "must have a column for "
-                                                + it.name()
-                                                + ": give it that title, or choose it with the parameter columns"))
-                        .toList();
-        if (!missing.isEmpty()) {
-            throw ProblemException.invalid(missing);
-        }
-        if (layout.rejectsLostLetters()) {
-            for (var row : rows()) {
-                if (!row.fieldsWithLostLetters().isEmpty()) {
-                    throw SpreadsheetError.DAMAGED_TEXT.problemInRow(row.number());
-                }
-            }
-        }
-        if (layout.asksAboutCancelledRows() && !hasChosenGroups()) {
-            rejectCancelledRows();
-        }
-        var ambiguous = firstAmbiguousQuantity();
-        if (ambiguous.isPresent() && choice.decimalMark() == null) {
-            throw SpreadsheetError.AMBIGUOUS_QUANTITY.problemInRow(ambiguous.get().row());
-        }
+        new FileChecks(this).requireAll();
         return this;
-    }
-
-    /// Whether the workbook has a sheet that would be left out without the caller's say.
-    boolean needsSheets() {
-        var otherSheets = ownExport().map(ImportLayout.OwnExport::otherSheets).orElse(Set.of());
-        return choice.sheets() == null
-                && sheet.file().sheets().stream()
-                        .skip(1)
-                        .anyMatch(it -> !otherSheets.contains(it.name()));
-    }
-
-    private Optional<ImportLayout.OwnExport> ownExport() {
-        return Optional.ofNullable(layout.ownExport())
-                .filter(it -> !Collections.disjoint(it.titles(), titles()));
     }
 
     Optional<QuantityColumns.AmbiguousCell> firstAmbiguousQuantity() {
         return quantities.firstAmbiguous(kept.stream().map(it -> it.cells).toList());
-    }
-
-    /// They are not just skipped, because some programs cancel a row by adding a negative one.
-    private void rejectCancelledRows() {
-        boolean isForeign = ownExport().isEmpty();
-        var cancelled = idsOf(groups().filter(RowGroup::mayBeCancelled));
-        var statuses = idsOf(groups().filter(it -> it.isStatus() && isForeign));
-        if (cancelled.isEmpty() && statuses.isEmpty()) {
-            return;
-        }
-        var skipping =
-                cancelled.isEmpty()
-                        ? "name those that do not count in skipRows"
-                        : "skip them with skipRows=" + cancelled;
-        throw SpreadsheetError.CANCELLED_ROWS.problemWithAdvice(
-                skipping
-                        + ", or import all rows with an empty skipRows"
-                        + (statuses.isEmpty() ? "" : ". The statuses are " + statuses));
-    }
-
-    private static String idsOf(Stream<RowGroup> groups) {
-        return groups.map(RowGroup::id).collect(Collectors.joining(","));
     }
 
     /// Returns the file as it is read once the merchant has accepted all proposals.
@@ -264,7 +193,7 @@ public final class MappedFile {
         var skipRows =
                 hasChosenGroups()
                         ? choice.skipRows()
-                        : idsOf(groups().filter(it -> proposesToSkip(it, decisions)));
+                        : RowGroup.idsOf(groups().filter(it -> proposesToSkip(it, decisions)));
         return new MappedFile(layout, sheet, columns, Origin.CHOSEN, choice.withSkipRows(skipRows));
     }
 
@@ -292,7 +221,7 @@ public final class MappedFile {
         return layout.asksAboutCancelledRows() && group.mayBeCancelled();
     }
 
-    private Stream<RowGroup> groups() {
+    Stream<RowGroup> groups() {
         return IntStream.range(0, sheet.width())
                 .filter(it -> !columns.containsValue(it))
                 .boxed()
@@ -352,6 +281,10 @@ public final class MappedFile {
         /// Whether the field's cell has a decimal point because the workbook stores it as a number.
         public boolean isNumeric(String field) {
             return cells.fractions().contains(columns.getOrDefault(field, -1));
+        }
+
+        boolean awaitsDecimalMark(String field) {
+            return quantities.awaitsMark(cells, columns.getOrDefault(field, -1));
         }
 
         private String read(String field, int column) {

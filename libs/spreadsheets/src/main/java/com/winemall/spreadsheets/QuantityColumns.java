@@ -31,6 +31,10 @@ record QuantityColumns(List<Integer> columns, @Nullable DecimalMark mark) {
                 : cell;
     }
 
+    boolean awaitsMark(SpreadsheetReader.Row row, int column) {
+        return mark == null && columns.contains(column) && isAmbiguous(row, column);
+    }
+
     private static boolean isAmbiguous(SpreadsheetReader.Row row, int column) {
         return !row.fractions().contains(column) && NumberReader.dependsOnMark(row.cell(column));
     }

@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The rows that have the same value in a column. A column that splits a file into a few such
 /// groups may be a status, whatever its title, so the merchant can skip each of them (ADR 63).
@@ -57,6 +59,11 @@ record RowGroup(int column, String example, int rows, boolean mayBeCancelled, bo
     /// Returns the name of a cell's group in the parameter `skipRows`, such as `12:cancelled`.
     static String id(int column, String cell) {
         return (column + 1) + ":" + key(cell);
+    }
+
+    /// Returns the groups in the form of the parameter `skipRows`.
+    static String idsOf(Stream<RowGroup> groups) {
+        return groups.map(RowGroup::id).collect(Collectors.joining(","));
     }
 
     String id() {

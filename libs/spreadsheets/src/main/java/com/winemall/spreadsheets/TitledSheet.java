@@ -36,13 +36,22 @@ record TitledSheet(
         if (titles.equals(NO_TITLES)) {
             return sheet.rows().stream();
         }
-        var header =
-                sheet.rows().stream()
-                        .filter(it -> it.number() >= titles.number() && repeats(it, titles))
-                        .findFirst()
-                        .orElseThrow(SpreadsheetError.DIFFERENT_SHEETS::problem);
+        int header = headerNumber(sheet, titles);
+        return sheet.rows().stream().filter(it -> it.number() > header && !repeats(it, titles));
+    }
+
+    private static int headerNumber(Spreadsheet.Sheet sheet, SpreadsheetReader.Row titles) {
         return sheet.rows().stream()
-                .filter(it -> it.number() > header.number() && !repeats(it, titles));
+                .filter(it -> it.number() >= titles.number() && repeats(it, titles))
+                .findFirst()
+                .orElseThrow(SpreadsheetError.DIFFERENT_SHEETS::problem)
+                .number();
+    }
+
+    /// Returns a sheet's rows down to its header row.
+    List<SpreadsheetReader.Row> heading(Spreadsheet.Sheet sheet) {
+        int header = hasTitles() ? headerNumber(sheet, titles) : 0;
+        return sheet.rows().stream().takeWhile(it -> it.number() <= header).toList();
     }
 
     private static boolean repeats(SpreadsheetReader.Row row, SpreadsheetReader.Row titles) {

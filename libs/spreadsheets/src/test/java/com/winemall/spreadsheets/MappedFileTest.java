@@ -179,7 +179,9 @@ class MappedFileTest {
         var extended = SpreadsheetReader.read(workbook(true, sales, "Lines", sales));
 
         assertThat(sales(ColumnMapping.read(layout, own, NONE))).containsExactly("2: 1 A");
-        assertThat(ColumnMapping.map(layout, extended, NONE, SavedChoices.NONE).needsSheets())
+        assertThat(
+                        new FileChecks(ColumnMapping.map(layout, extended, NONE, SavedChoices.NONE))
+                                .needsSheets())
                 .isTrue();
     }
 

@@ -26,14 +26,24 @@ final class CustomerValues {
 
     private static FileValues of(MappedFile.Row cells, CustomerRow row) {
         var address = Optional.ofNullable(row.address());
-        return FileValues.of(cells)
-                .with("email", row.email().value())
-                .with("name", row.name())
-                .with("language", row.language() == null ? null : row.language().code())
-                .with("groups", row.groups().isEmpty() ? null : String.join(", ", row.groups()))
-                .with("note", row.note())
-                .with("consent", consent(row))
-                .with("consentAt", row.consentAt())
+        var values =
+                FileValues.of(cells)
+                        .with("email", row.email().value())
+                        .with("name", row.name())
+                        .with("language", row.language() == null ? null : row.language().code())
+                        .with(
+                                "groups",
+                                row.groups().isEmpty() ? null : String.join(", ", row.groups()))
+                        .with("note", row.note());
+        // Only the merchant's declaration can make an undated "yes" a consent.
+        if (consent(row) == null
+                && cells.get("consentAt").isEmpty()
+                && ConsentAnswer.of(cells.get("consent")) == ConsentAnswer.YES) {
+            values.withOpenQuestion("consent");
+        } else {
+            values.with("consent", consent(row));
+        }
+        return values.with("consentAt", row.consentAt())
                 .with(
                         "unsubscribedAt",
                         cells.get("unsubscribedAt").isEmpty() ? null : row.optedOutAt())

@@ -49,6 +49,12 @@ class CustomerValuesTest {
                         "email UNUSED nobody");
     }
 
+    @Test
+    void an_undated_consent_awaits_the_declaration() {
+        assertThat(valuesOf("Email;Newsletter\nada@example.com;yes"))
+                .contains("consent OPEN_QUESTION yes");
+    }
+
     private static List<String> valuesOf(String text) {
         var file =
                 ColumnMapping.read(

@@ -20,8 +20,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -39,8 +41,8 @@ public final class StatementSheet {
     static final String PAYER = "payer";
     static final String REMITTANCE = "remittance";
     static final String DATE = "date";
-    static final String TIME = "time";
-    static final String DEBIT_AMOUNT = "debit";
+    private static final String TIME = "time";
+    private static final String DEBIT_AMOUNT = "debit";
     static final String CURRENCY = "currency";
     private static final String MORE_REMITTANCE = "moreRemittance";
     static final String ACCOUNT = "account";
@@ -81,8 +83,10 @@ public final class StatementSheet {
     private final SheetValues values;
     private final DateReader dates;
     private final Currency usualCurrency;
-    private final String usualAccount;
     private final boolean showsDebits;
+
+    /// The account that each sheet's heading names, by the sheet's first row number.
+    private final NavigableMap<Integer, String> usualAccounts = new TreeMap<>();
 
     /// The questions about each row that has a date, by row number and in the file's order.
     private final Map<Integer, List<StatementQuestion>> questionsByRow = new LinkedHashMap<>();
@@ -96,7 +100,7 @@ public final class StatementSheet {
         this.values = new SheetValues(currency);
         this.dates = DateReader.ofCountry(country);
         this.usualCurrency = values.currencyInTitle(file.title(AMOUNT)).orElse(currency);
-        this.usualAccount = accountIn(file.heading());
+        file.headings().forEach((firstRow, rows) -> usualAccounts.put(firstRow, accountIn(rows)));
         var datedRows = file.rows().stream().filter(this::hasDate).toList();
         this.showsDebits =
                 file.has(DEBIT_AMOUNT)
@@ -305,7 +309,8 @@ public final class StatementSheet {
     }
 
     private String accountOf(MappedFile.Row row) {
-        return accountNumberIn(row.get(ACCOUNT)).orElse(usualAccount);
+        return accountNumberIn(row.get(ACCOUNT))
+                .orElseGet(() -> usualAccounts.floorEntry(row.number()).getValue());
     }
 
     /// Seconds are left out, because Excel drops them when it saves a CSV file again.

@@ -12,6 +12,7 @@ import com.winemall.spreadsheets.ColumnMapping;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.ProblemException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.poi.ss.usermodel.WorkbookFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -457,6 +459,39 @@ class StatementSheetTest {
                                 "",
                                 "Kim",
                                 null));
+    }
+
+    @Test
+    void each_sheet_has_the_account_of_its_own_heading() throws IOException {
+        var accounts = List.of("DE89370400440532013000", "DE02120300000000202051");
+        var file = new ByteArrayOutputStream();
+        try (var workbook = WorkbookFactory.create(true)) {
+            for (var account : accounts) {
+                var sheet = workbook.createSheet();
+                for (var line :
+                        List.of(account, "Date;Description;Credit;Debit", "2027-01-05;Kim;5")) {
+                    var row = sheet.createRow(sheet.getPhysicalNumberOfRows());
+                    for (var cell : line.split(";", -1)) {
+                        row.createCell(row.getPhysicalNumberOfCells()).setCellValue(cell);
+                    }
+                }
+            }
+            workbook.write(file);
+        }
+        var choice = ColumnChoice.NONE.withSheets("1,2");
+
+        var mapped =
+                ColumnMapping.read(
+                        StatementSheet.LAYOUT,
+                        SpreadsheetReader.read(file.toByteArray(), choice),
+                        choice);
+
+        assertThat(
+                        new StatementSheet(mapped, Currency.getInstance("EUR"), "DE", Map.of())
+                                .read()
+                                .items())
+                .map(BankStatement.Item::account)
+                .isEqualTo(accounts);
     }
 
     @Test
