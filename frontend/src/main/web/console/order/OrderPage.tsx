@@ -112,9 +112,12 @@ export function OrderPage({ id }: { id: string }) {
         </>
       }
       action={
-        <OrderActions order={order.data} withdrawals={withdrawals} reload={reload}>
-          {it && !needsStaff(it) && sagaActions}
-        </OrderActions>
+        // A barred reader has the actions of a customer, which belong in the storefront.
+        !isBarred && (
+          <OrderActions order={order.data} withdrawals={withdrawals} reload={reload}>
+            {it && !needsStaff(it) && sagaActions}
+          </OrderActions>
+        )
       }
     >
       {order.data.hold && may("pos") && <ShortNotice orderId={id} />}

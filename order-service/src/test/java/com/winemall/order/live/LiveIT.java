@@ -150,7 +150,7 @@ class LiveIT {
         shop.accept(order);
         var payable = page.awaitFrame("order", order, "NOTPAYED");
         assertThat(payable.get("order"))
-                .isEqualTo(shop.customer.get("/api/orders/" + order).body());
+                .isEqualTo(shop.customer.get("/api/orders").at("/content/0"));
         shop.saga.cancel(order, CancelReason.STOCK_LOST);
         var ended = page.awaitFrame("order", order, "CANCELLED");
 

@@ -24,6 +24,7 @@ import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -382,6 +383,47 @@ class PackingPagesIT extends ConsoleTest {
         assertThat(hold).isHidden();
         assertThat(order.status()).isEqualTo("PREPARING");
         assertThat(linesReturnedOf(order).findValuesAsString("status")).containsExactly("REFUNDED");
+    }
+
+    @Test
+    void a_withdrawn_order_says_so_and_is_no_parcel_to_come() {
+        var inShop = paid(DELIVERY);
+        var delivered = paid(DELIVERY);
+        merchant.post(
+                delivered.path() + "/shipment",
+                Map.of("carrier", "Vine Post", "trackingNumber", unique("parcel")));
+        merchant.post(delivered.path() + "/delivery", Map.of());
+        for (var order : List.of(inShop, delivered)) {
+            customer.login().post(order.path() + "/withdrawals/all", Map.of()).expect(201);
+        }
+
+        openMerlotOf(delivered);
+        assertThat(heading("We have received your withdrawal")).isVisible();
+        assertThat(page.getByText("We hope you enjoy your wine")).hasCount(0);
+        saveScreenshot("withdrawn-order");
+        open("/orders");
+        assertThat(page.locator(".lines .badge")).hasText(new String[] {"Withdrawn", "Withdrawn"});
+        var kept = paid(DELIVERY);
+        open("/account");
+        page.getByText("Delete account").first().click();
+        assertThat(page.locator("main li a[href^='/orders/']"))
+                .hasAttribute("href", "/orders/" + kept.id());
+    }
+
+    @Test
+    void adding_wines_to_a_postponed_box_names_the_one_obstacle() {
+        var order = paid(DELIVERY);
+        merchant.post(order.path() + "/packing", Map.of());
+        var day = LocalDate.ofInstant(shop.now(), ZoneOffset.UTC).plusDays(20);
+        merchant.login()
+                .put(order.path() + "/postponement", Map.of("shipNotBefore", day.toString()))
+                .expect(200);
+
+        openAs("SUPPORT", "/console/orders/" + order.id());
+        action(page, "Add wines").click();
+
+        assertThat(dialog()).containsText("This box is already with the cellar.");
+        saveScreenshot("add-wines-blocked");
     }
 
     @Test

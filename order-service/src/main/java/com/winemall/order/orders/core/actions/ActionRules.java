@@ -294,13 +294,16 @@ public record ActionRules(Order order, OrderFacts facts, boolean byStaff) {
         if (!shop.delivery()) {
             return Obstacle.METHOD_NOT_OFFERED;
         }
-        if (!shop.reaches(destination)) {
+        var rate = shop.rateTo(destination).orElse(null);
+        if (rate == null) {
             return Obstacle.COUNTRY_NOT_SERVED;
         }
         // The first order's rate prices the whole box, so it has to be the rate of the address.
         return unless(
                 BoxMember.of(order).basis().sent()
-                        && shop.rateFor(order, destination).equals(order.conditions().delivery()),
+                        && order.conditions()
+                                .rateInZoneOf(rate)
+                                .equals(order.conditions().delivery()),
                 Obstacle.DELIVERY_NOT_PRICED);
     }
 
