@@ -399,7 +399,7 @@ class PackingPagesIT extends ConsoleTest {
 
         openMerlotOf(delivered);
         assertThat(heading("We have received your withdrawal")).isVisible();
-        assertThat(page.getByText("We hope you enjoy your wine")).hasCount(0);
+        assertThat(page.getByText("enjoy your wine")).hasCount(0);
         saveScreenshot("withdrawn-order");
         open("/orders");
         assertThat(page.locator(".lines .badge")).hasText(new String[] {"Withdrawn", "Withdrawn"});

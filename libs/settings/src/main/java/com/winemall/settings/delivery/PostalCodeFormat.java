@@ -120,6 +120,10 @@ public final class PostalCodeFormat {
     /// British code get fixed widths, so that `PH1` is not a prefix of `PH16`, and `PO3` sorts
     /// before `PO30`. Any text has a key, because stored codes are not validated again.
     String key(String code) {
+        // Most stored codes are their own key, and a list of orders looks up each one's zone.
+        if (!isBritish() && code.chars().allMatch(it -> it >= '0' && it <= '9')) {
+            return code;
+        }
         var text = withoutPrefix(clean(code));
         if (!isBritish()) {
             return plain(text);

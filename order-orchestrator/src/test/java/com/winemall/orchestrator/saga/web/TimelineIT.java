@@ -200,7 +200,7 @@ class TimelineIT {
                         COMMITTED,
                         PAID,
                         line("SHIPMENT", "DONE", "Shipped with Vine Post, tracking number VP-7."),
-                        line("SHIPMENT", "DONE", "Delivered. Enjoy your wine!"));
+                        line("SHIPMENT", "DONE", "Delivered."));
     }
 
     @Test
@@ -387,7 +387,7 @@ class TimelineIT {
                                 "Your wine is ready at WineMall Seoul. Pick it up by "
                                         + time(collectBy)
                                         + "."),
-                        line("PICKUP", "DONE", "Picked up. Enjoy your wine!"));
+                        line("PICKUP", "DONE", "Picked up."));
     }
 
     @Test
