@@ -20,7 +20,7 @@ import { SagaSection } from "../saga/SagaSection";
 import { waitsFor } from "../saga/SagasPage";
 import { Section } from "../Section";
 import { Since } from "../Since";
-import { isBarredFrom, may } from "../staff";
+import { isBarredFrom, may, onlyReads } from "../staff";
 import { text } from "../text";
 import { Bill } from "./Bill";
 import { Destination } from "./Destination";
@@ -113,7 +113,8 @@ export function OrderPage({ id }: { id: string }) {
       }
       action={
         // A barred reader has the actions of a customer, which belong in the storefront.
-        !isBarred && (
+        !isBarred &&
+        !onlyReads() && (
           <OrderActions order={order.data} withdrawals={withdrawals} reload={reload}>
             {it && !needsStaff(it) && sagaActions}
           </OrderActions>
