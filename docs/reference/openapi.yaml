@@ -3144,6 +3144,51 @@ paths:
       x-roles:
       - SUPPORT
       - ADMIN
+  /api/customers/{id}/order-quotes:
+    post:
+      description: |-
+        Takes the body of `POST /api/customers/{id}/orders`, and returns what that order would cost with the customer's discounts. It checks no stock and reserves nothing. With `BACKORDER`, it quotes a backorder, which gets no automatic discounts.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `OWN_ORDER`; 404 `CUSTOMER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `WINE_REQUIRED`.
+      operationId: customerOrderQuoteOrder
+      parameters:
+      - description: The customer ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewOrder"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderQuote"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Quote an order for a customer
+      tags:
+      - CustomerOrder
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 403 OWN_ORDER
+      - 404 CUSTOMER_NOT_FOUND
+      - 409 COUNTRY_NOT_SERVED
+      - 409 FULFILMENT_NOT_POSSIBLE
+      - 409 WINE_REQUIRED
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/customers/{id}/orders:
     get:
       description: |-
@@ -6067,6 +6112,50 @@ paths:
       - CELLAR
       - SUPPORT
       - ACCOUNTING
+      - ADMIN
+  /api/orders/{id}/addition-quotes:
+    post:
+      description: |-
+        Takes the body of `POST /api/orders/{id}/additions`, and otherwise works like `POST /api/customers/{id}/order-quotes`. `deliveryCost` is what the wines add to the delivery of the box.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `OWN_ORDER`; 404 `CUSTOMER_NOT_FOUND`, `ORDER_NOT_FOUND`; 409 `WINE_REQUIRED`.
+      operationId: customerOrderQuoteAddition
+      parameters:
+      - description: "The ID of a paid order, or of any order in its box."
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewOrder"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderQuote"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Quote wines to add to a paid order
+      tags:
+      - CustomerOrder
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 403 OWN_ORDER
+      - 404 CUSTOMER_NOT_FOUND
+      - 404 ORDER_NOT_FOUND
+      - 409 WINE_REQUIRED
+      x-roles:
+      - SUPPORT
       - ADMIN
   /api/orders/{id}/additions:
     post:
@@ -9017,6 +9106,8 @@ paths:
     post:
       description: |-
         Applies the automatic discounts and mixed cases as an order would, including the discounts of a logged-in caller's groups. It does not check or reserve stock. Unknown and archived cases are ignored, and a case counts only as often as `lines` contains all its wines.
+
+        For a checkout's total, send the `terms` of the caller's coupons and of a quoted discount code as `promoCodes`, and the cost and VAT rate of the delivery quote. An order takes none of these figures from the client.
 
         **Roles:** none; no authentication is required.
 
@@ -22976,6 +23067,11 @@ components:
           format: int64
           description: "The free delivery threshold, in minor units of the shop's\
             \ currency; absent if there is none."
+        total:
+          type: integer
+          format: int64
+          description: "The order's total with this delivery, in minor units of the\
+            \ shop's currency; absent for a basket."
         vatPercent:
           type: number
           description: The VAT rate that prices include at this destination; absent
@@ -23271,6 +23367,9 @@ components:
           format: int64
           description: "The minimum order subtotal at list prices, in minor units\
             \ of the shop's currency."
+        terms:
+          $ref: "#/components/schemas/PromoCodeTerms"
+          description: What a price quote needs to know about the code.
         wines:
           $ref: "#/components/schemas/WineSelection"
           description: The wines to which the code applies; absent for all.
@@ -23278,6 +23377,7 @@ components:
       - code
       - discount
       - minimumSubtotal
+      - terms
     DiscountRuleView:
       type: object
       description: An automatic discount.
@@ -28937,6 +29037,50 @@ components:
             offered or selected.
       required:
       - methods
+    OrderQuote:
+      type: object
+      description: What an order would cost if it were placed now.
+      properties:
+        deliveryCost:
+          type: integer
+          format: int64
+          description: "The delivery cost, in minor units of the shop's currency."
+        promoCodeDiscount:
+          type: integer
+          format: int64
+          description: "What the promo code takes off, in minor units of the shop's\
+            \ currency."
+        promoCodeProblem:
+          type: string
+          description: Why the order would be rejected for its promo code.
+          enum:
+          - UNKNOWN
+          - NOT_OWNER
+          - USED
+          - EXPIRED
+          - NOT_YET_VALID
+          - BELOW_MINIMUM
+          - EMAIL_NOT_CONFIRMED
+          - NO_ELIGIBLE_WINE
+        savings:
+          type: array
+          description: The saving of each automatic discount and mixed case.
+          items:
+            $ref: "#/components/schemas/NamedSaving"
+        subtotal:
+          type: integer
+          format: int64
+          description: "The sum of the list prices, in minor units of the shop's currency."
+        total:
+          type: integer
+          format: int64
+          description: "The order total, in minor units of the shop's currency."
+      required:
+      - deliveryCost
+      - promoCodeDiscount
+      - savings
+      - subtotal
+      - total
     OrderRecord:
       type: object
       description: What staff have written about an order.
@@ -29258,6 +29402,15 @@ components:
           type: integer
           format: int64
           description: "The order total, in minor units of the shop's currency."
+        totalLessKeptForBox:
+          type: integer
+          format: int64
+          description: "What such an order's cancellation refunds, in minor units\
+            \ of the shop's currency; present with `keptForBox`."
+        totalWith:
+          $ref: "#/components/schemas/TotalWith"
+          description: The total with each way to receive the order; present while
+            it awaits payment and has no `fulfilment`.
         updatedAt:
           type: string
           format: date-time
@@ -29437,6 +29590,9 @@ components:
           type: integer
           format: int64
           description: "The minimum order subtotal, in minor units of the shop's currency."
+        terms:
+          $ref: "#/components/schemas/PromoCodeTerms"
+          description: What a price quote needs to know about the coupon.
         used:
           type: boolean
           description: Whether an order uses the coupon; an order that ends unpaid
@@ -29458,6 +29614,7 @@ components:
       - code
       - discount
       - minimumSubtotal
+      - terms
       - used
       - validUntil
     OwnItem:
@@ -31295,8 +31452,13 @@ components:
       - plusDelivery
     PriceQuote:
       type: object
-      description: What a basket costs before promo codes and delivery.
+      description: What a basket costs.
       properties:
+        items:
+          type: array
+          description: "Each mixed case, and then the singles of each wine."
+          items:
+            $ref: "#/components/schemas/QuotedItem"
         lines:
           type: array
           description: One line for each wine.
@@ -31306,6 +31468,11 @@ components:
           $ref: "#/components/schemas/NextDiscount"
           description: The nearest discount that more bottles would reach; absent
             if there is none.
+        promoCodes:
+          type: array
+          description: "The total with each requested code, the lowest first."
+          items:
+            $ref: "#/components/schemas/QuotedPromoCode"
         saving:
           type: integer
           format: int64
@@ -31319,11 +31486,25 @@ components:
           type: integer
           format: int64
           description: "The sum of the list prices, in minor units of the shop's currency."
+        total:
+          type: integer
+          format: int64
+          description: "The total with delivery and without a promo code, in minor\
+            \ units of the shop's currency."
+        vat:
+          type: integer
+          format: int64
+          description: "The VAT included in `total`, in minor units of the shop's\
+            \ currency; 0 without a rate."
       required:
+      - items
       - lines
+      - promoCodes
       - saving
       - savings
       - subtotal
+      - total
+      - vat
     PriceQuoteRequest:
       type: object
       description: A basket to be priced.
@@ -31336,6 +31517,13 @@ components:
           maxItems: 100
           minItems: 0
           x-nullable: true
+        deliveryCost:
+          type: integer
+          format: int64
+          description: "The delivery cost that the totals include, in minor units\
+            \ of the shop's currency; defaults to 0."
+          maximum: 1000000000000
+          minimum: 0
         lines:
           type: array
           description: "All units, including those of the mixed cases."
@@ -31343,6 +31531,20 @@ components:
             $ref: "#/components/schemas/PriceQuoteRequestLine"
           maxItems: 100
           minItems: 0
+        promoCodes:
+          type: array
+          description: "The coupons and discount codes to compare, of which an order\
+            \ can have one."
+          items:
+            $ref: "#/components/schemas/PriceQuoteRequestCode"
+          maxItems: 101
+          minItems: 0
+          x-nullable: true
+        vatPercent:
+          type: number
+          description: "The VAT rate that the prices include, as a percentage."
+          maximum: 100
+          minimum: 0
       required:
       - lines
     PriceQuoteRequestCase:
@@ -31362,6 +31564,44 @@ components:
       required:
       - caseId
       - quantity
+    PriceQuoteRequestCode:
+      type: object
+      description: "A coupon or a discount code, with the `terms` that it was listed\
+        \ or quoted with."
+      properties:
+        code:
+          type: string
+          description: "The code, which the quote repeats."
+          maxLength: 64
+          minLength: 0
+        fullPriceOnly:
+          type: boolean
+          description: Whether the code excludes wines that are reduced or save anything.
+        max:
+          type: integer
+          format: int64
+          description: "The cap on the discount, in minor units of the shop's currency."
+          minimum: 1
+        minimumSubtotal:
+          type: integer
+          format: int64
+          description: "The minimum order subtotal, in minor units of the shop's currency."
+          minimum: 0
+        percent:
+          type: integer
+          format: int32
+          description: "The discount, in percent. A fixed amount is 100 with a `max`."
+          maximum: 100
+          minimum: 1
+        wines:
+          $ref: "#/components/schemas/WineSelection"
+          description: The wines to which the code applies.
+      required:
+      - code
+      - fullPriceOnly
+      - minimumSubtotal
+      - percent
+      - wines
     PriceQuoteRequestLine:
       type: object
       description: A wine in a basket.
@@ -31376,6 +31616,14 @@ components:
           description: The number of units.
           maximum: 999
           minimum: 1
+        unitPrice:
+          type: integer
+          format: int64
+          description: "The price in a sale or a backorder, in minor units of the\
+            \ shop's currency. Like those orders, a basket with such a price gets\
+            \ no automatic discounts."
+          maximum: 1000000000000
+          minimum: 0
       required:
       - productId
       - quantity
@@ -32237,6 +32485,32 @@ components:
       - locale
       - name
       - role
+    PromoCodeTerms:
+      type: object
+      description: "How a redeemed promo code discounts a basket that meets its minimum.\
+        \ coupon-service applies the terms to the order, and order-service to what\
+        \ the customer keeps of it."
+      properties:
+        fullPriceOnly:
+          type: boolean
+          description: Whether lines that are already reduced or discounted are excluded.
+        max:
+          type: integer
+          format: int64
+          description: "The cap on the discount, in minor units; absent if there is\
+            \ none."
+        percent:
+          type: integer
+          format: int32
+          description: "The discount, from 1 to 100. A fixed amount is 100 % with\
+            \ a cap."
+        wines:
+          $ref: "#/components/schemas/WineSelection"
+          description: The wines that the code is for.
+      required:
+      - fullPriceOnly
+      - percent
+      - wines
     ProviderCode:
       type: object
       description: The callback parameters of a provider login.
@@ -32440,6 +32714,27 @@ components:
       - savingLost
       - shortfall
       - total
+    QuotedItem:
+      type: object
+      description: A mixed case or the singles of one wine in a price quote.
+      properties:
+        afterSaving:
+          type: integer
+          format: int64
+          description: "The price of all its cases after their saving, in minor units\
+            \ of the shop's currency; present only for a mixed case that saves anything."
+        amount:
+          type: integer
+          format: int64
+          description: "The list price of all its units, in minor units of the shop's\
+            \ currency."
+        id:
+          type: string
+          format: uuid
+          description: The mixed case ID or the product ID.
+      required:
+      - amount
+      - id
     QuotedLine:
       type: object
       description: One wine of a price quote.
@@ -32460,6 +32755,39 @@ components:
       - amount
       - fullPrice
       - productId
+    QuotedPromoCode:
+      type: object
+      description: What a basket costs with one promo code.
+      properties:
+        code:
+          type: string
+          description: The code.
+        discount:
+          type: integer
+          format: int64
+          description: "What the code takes off, in minor units of the shop's currency."
+        problem:
+          type: string
+          description: "Why the code does not apply. `FULL_PRICE_ONLY`: its wines\
+            \ are all reduced or discounted already."
+          enum:
+          - BELOW_MINIMUM
+          - NO_ELIGIBLE_WINE
+          - FULL_PRICE_ONLY
+        total:
+          type: integer
+          format: int64
+          description: "The total with the code, in minor units of the shop's currency."
+        vat:
+          type: integer
+          format: int64
+          description: "The VAT included in that total, in minor units of the shop's\
+            \ currency."
+      required:
+      - code
+      - discount
+      - total
+      - vat
     RaisedLimit:
       type: object
       description: A customer-specific limit on unpaid bottles.
@@ -32770,6 +33098,22 @@ components:
       required:
       - productId
       - quantity
+    RefundTotal:
+      type: object
+      description: The sum of some refunds.
+      properties:
+        amount:
+          type: integer
+          format: int64
+          description: "The refunded amount, in minor units of the shop's currency."
+        delivery:
+          type: integer
+          format: int64
+          description: "The part of it that refunds delivery, in minor units of the\
+            \ shop's currency."
+      required:
+      - amount
+      - delivery
     RefundView:
       type: object
       description: A refund on an order.
@@ -32806,6 +33150,10 @@ components:
           type: string
           format: date-time
           description: When the refund was requested.
+        runningTotal:
+          $ref: "#/components/schemas/RefundTotal"
+          description: The sum of this refund and those before it; present in an order's
+            list.
         settlement:
           type: string
           description: How staff paid a manually settled refund.
@@ -34189,6 +34537,15 @@ components:
             \ opens to all customers at once."
           items:
             $ref: "#/components/schemas/Tier"
+        totals:
+          type: array
+          description: "What one, two and more units cost, up to the purchase limit\
+            \ or 24 units, in minor units of the shop's currency. They include the\
+            \ cost of the smallest domestic delivery if the shop offers no pick-up.\
+            \ Present for a release of one wine whose price is known."
+          items:
+            type: integer
+            format: int64
         unpaid:
           type: integer
           format: int64
@@ -36198,6 +36555,23 @@ components:
       - expiresIn
       - refreshToken
       - tokenType
+    TotalWith:
+      type: object
+      description: What an order costs once its customer has chosen how to receive
+        it.
+      properties:
+        delivery:
+          type: integer
+          format: int64
+          description: "The total with delivery at the order's rate, in minor units\
+            \ of the shop's currency. A delivery quote has the total for another zone."
+        pickup:
+          type: integer
+          format: int64
+          description: "The total with pick-up, in minor units of the shop's currency."
+      required:
+      - delivery
+      - pickup
     TransferAssignment:
       type: object
       description: A request to assign a bank transfer to an order.

@@ -3,6 +3,7 @@ import { act } from "preact/test-utils";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import type { MixedCase, Order, OrderCheckout, PriceQuote, Wine } from "../../main/web/common/api";
 import { pushedCheckouts } from "../../main/web/common/live";
+import { isLoggedIn } from "../../main/web/common/session";
 import type { User } from "../../main/web/common/user";
 import { remember } from "../../main/web/common/user";
 import { shop } from "../../main/web/common/shop";
@@ -37,6 +38,7 @@ vi.mock("../../main/web/common/live", () => ({
   useChanges: () => {},
 }));
 vi.mock("../../main/web/common/pictures");
+vi.mock("../../main/web/common/session", { spy: true });
 vi.mock("../../main/web/storefront/basket/usePriceQuote");
 vi.mock("../../main/web/storefront/order/paymentSession");
 vi.mock("../../main/web/storefront/order/placeOrder");
@@ -61,6 +63,7 @@ const order = {
   lines: [{ productId: "barolo", quantity: 2 }],
   subtotal: 180_000,
   total: 180_000,
+  totalWith: { pickup: 180_000, delivery: 183_000 },
   paymentDueAt: new Date(Date.now() + 3_600_000).toISOString(),
 } as Order;
 const stores = ["North", "South"].map((id) => ({
@@ -77,11 +80,16 @@ const showBasket = () => act(() => render(<BasketPage />, root));
 const showWin = () =>
   act(() => render(<AwaitingPayment order={order} reload={async () => {}} />, root));
 const leave = () => act(() => render(null, root));
+const quoted = (quote: Partial<PriceQuote>, isLoading = false) =>
+  vi
+    .mocked(usePriceQuote)
+    .mockReturnValue({ quote: { items: [], promoCodes: [], ...quote } as PriceQuote, isLoading });
 const logIn = (id: string) => remember({ id, name: id } as User);
 
 beforeEach(() => {
   vi.useFakeTimers();
   vi.resetAllMocks();
+  vi.mocked(usePriceQuote).mockReturnValue({ quote: undefined, isLoading: false });
   sessionStorage.clear();
   shop.ageToConfirm = 19;
   pushedCheckouts.clear();
@@ -161,7 +169,7 @@ test.each([
   pushedCheckouts.set("order", {
     ...checkout,
     saved: { fulfilmentType: "DELIVERY", addresses: [{ id: "earlier", address }] },
-    addressQuote: { ...place, subtotal, quote: { cost: 7_000 } },
+    addressQuote: { ...place, subtotal, quote: { cost: 7_000, total: 187_000 } },
   });
 
   await showWin();
@@ -248,8 +256,7 @@ test("a quantity above the stock places no order", async () => {
 
 test("a mixed case is ordered as its bottles, at the quoted total", async () => {
   const savings = [{ name: trio.name, amount: 30_000 }];
-  const quote: PriceQuote = { subtotal: 500_000, saving: 30_000, savings, lines: [] };
-  vi.mocked(usePriceQuote).mockReturnValue(quote);
+  quoted({ subtotal: 500_000, saving: 30_000, savings, total: 470_000 });
   vi.mocked(placeOrder).mockResolvedValue({ ...order, status: "STOCK_OUT" });
   addCase(trio);
   await showBasket();
@@ -267,11 +274,37 @@ test("a mixed case is ordered as its bottles, at the quoted total", async () => 
   });
 });
 
+const coupon = (code: string) => ({ code, minimumSubtotal: 0, terms: {} });
+
+test("the coupon with the lowest quoted total is ordered, once its quote has arrived", async () => {
+  vi.mocked(isLoggedIn).mockReturnValue(true);
+  responses.set("/api/coupons?size=100", { content: [coupon("SMALL"), coupon("LARGE")] });
+  const promoCodes = [
+    { code: "LARGE", discount: 30_000, total: 200_000, vat: 0 },
+    { code: "SMALL", discount: 10_000, total: 220_000, vat: 0 },
+  ];
+  vi.mocked(placeOrder).mockResolvedValue({ ...order, status: "STOCK_OUT" });
+  quoted({ total: 230_000 }, true);
+  await showBasket();
+  await click("[value=North]");
+  await click(".age input");
+  await click(".primary");
+  expect(placeOrder).not.toHaveBeenCalled();
+
+  quoted({ total: 230_000, promoCodes });
+  await showBasket();
+  await click(".primary");
+
+  expect(input(".total").textContent).toContain("200,000");
+  expect(vi.mocked(placeOrder).mock.lastCall![0].promoCode).toBe("LARGE");
+});
+
 const amountsIn = (selector: string) =>
   [...root.querySelectorAll(selector)].map((it) => it.textContent.match(/\d[\d,]+/)?.[0]);
 
 test("the basket's lines add up to its subtotal", async () => {
   basketCases.set([{ mixedCase: trio, quantity: 2 }]);
+  quoted({ total: 710_000, items: [{ id: "trio", amount: 540_000, afterSaving: 480_000 }] });
 
   await showBasket();
 
@@ -285,7 +318,13 @@ test("the basket's lines add up to its subtotal", async () => {
 });
 
 test("an order shows a mixed case with its wines, and offers each removal once", async () => {
-  const parts = ["barolo", "chablis"].map((productId) => ({ productId, quantity: 1 }));
+  const one = { quantity: 1, kept: 1, refunded: 0 };
+  const wines = ["Barolo", "Chablis"].map((name) => ({
+    ...one,
+    productId: name.toLowerCase(),
+    name,
+    perCase: 1,
+  }));
   const withCase = {
     ...order,
     placedAt: "2027-01-06T00:00:00Z",
@@ -293,7 +332,18 @@ test("an order shows a mixed case with its wines, and offers each removal once",
       { productId: "barolo", name: "Barolo", unitPrice: 90_000, quantity: 3 },
       { productId: "chablis", name: "Chablis", unitPrice: 50_000, quantity: 1 },
     ],
-    cases: [{ caseId: "duo", name: { en: "Duo" }, quantity: 1, price: 120_000, parts }],
+    items: [
+      { ...one, caseId: "duo", name: "Duo", unitPrice: 140_000, amount: 140_000, wines },
+      {
+        productId: "barolo",
+        name: "Barolo",
+        quantity: 2,
+        kept: 2,
+        refunded: 0,
+        unitPrice: 90_000,
+        amount: 180_000,
+      },
+    ],
   } as Order;
 
   await act(() =>

@@ -8,7 +8,6 @@ const box = { wine: { id: "box", packSize: 6 } as Wine, price: 500, limit: 1 };
 test("a case counts with all its bottles", () => {
   expect(choiceOf([bottle, box], { bottle: 1, box: 1 }, 8)).toMatchObject({
     bottles: 7,
-    total: 600,
     shortfall: 1,
   });
 });

@@ -1,6 +1,5 @@
 import { beforeEach, expect, test, vi } from "vitest";
 import type { MixedCase, Order, Wine } from "../../main/web/common/api";
-import { boughtItemsOf } from "../../main/web/common/orderItems";
 import { basket, basketCases } from "../../main/web/storefront/basket/basket";
 import { refillBasket } from "../../main/web/storefront/order/refillBasket";
 
@@ -12,25 +11,16 @@ vi.mock("../../main/web/common/getIfExists", () => ({
 
 const wineOf = (id: string, available = 10) =>
   ({ id, title: id, available, forSale: true, packSize: 1, bottleMl: 750 }) as Wine;
-const lineOf = (productId: string, unitPrice: number, quantity: number) => ({
+const singles = (productId: string, quantity: number) => ({
   productId,
   name: productId,
-  unitPrice,
   quantity,
-  amount: unitPrice * quantity,
-  discount: 0,
+  refunded: 0,
 });
+const trios = { caseId: "trio", name: "Trio", quantity: 2, refunded: 0 };
 
 /** Two cases of two reds and a white, and three more reds. */
-const lines = [lineOf("red", 100, 7), lineOf("white", 50, 2)];
-const parts = [
-  { productId: "red", quantity: 2 },
-  { productId: "white", quantity: 1 },
-];
-const order = {
-  lines,
-  cases: [{ caseId: "trio", name: { en: "Trio" }, quantity: 2, price: 220, parts }],
-} as Order;
+const order = { items: [trios, singles("red", 3)] } as Order;
 
 function stock(reds: number, mixedCase: Partial<MixedCase> = {}) {
   const [red, white] = [wineOf("red", reds), wineOf("white")];
@@ -58,27 +48,18 @@ beforeEach(() => {
   stock(10);
 });
 
-test("an order's items are its cases with their wines, and then its singles", () => {
-  expect(boughtItemsOf(order)).toMatchObject({
-    cases: [{ quantity: 2, amount: 500, wines: [{ quantity: 4 }, { quantity: 2 }] }],
-    singles: [{ productId: "red", quantity: 3, amount: 300 }],
-  });
-});
-
-test("refunded bottles are singles, until the whole order is refunded", () => {
-  const refunded = (reds: number, whites: number) => [
-    { ...lineOf("red", 100, 8), refunded: reds },
-    { ...lineOf("white", 50, 2), refunded: whites },
+test.each([
+  [1, 0, ["1 trio", "3 red"]],
+  [2, 3, ["2 trio", "3 red"]],
+])("with %i cases and %i reds refunded, ordering again gives %j", async (cases, reds, expected) => {
+  const items = [
+    { ...trios, refunded: cases },
+    { ...singles("red", 3), refunded: reds },
   ];
 
-  expect(boughtItemsOf({ ...order, bought: refunded(1, 0) })).toMatchObject({
-    cases: [{ refunded: 0, amount: 500 }],
-    singles: [{ quantity: 4, refunded: 1, amount: 300 }],
-  });
-  expect(boughtItemsOf({ ...order, bought: refunded(8, 2) })).toMatchObject({
-    cases: [{ refunded: 2, amount: 0 }],
-    singles: [{ quantity: 4, refunded: 4, amount: 0 }],
-  });
+  await refillBasket({ items } as Order);
+
+  expect(inBasket()).toEqual(expected);
 });
 
 test("ordering again keeps the case, and a second click adds nothing", async () => {
@@ -105,7 +86,10 @@ test("a case that is no longer sold does not become loose bottles", async () => 
 });
 
 test("an order that got no stock is ordered again with its case", async () => {
-  await refillBasket({ lines, requestedCases: [{ caseId: "trio", quantity: 2 }] } as Order);
+  await refillBasket({
+    items: [singles("red", 7), singles("white", 2)],
+    requestedCases: [{ caseId: "trio", quantity: 2 }],
+  } as Order);
 
   expect(inBasket()).toEqual(["2 trio", "3 red"]);
 });

@@ -1,6 +1,4 @@
 import { expect, test } from "vitest";
-import type { Coupon, Discount, PriceQuote, Wine } from "../../main/web/common/api";
-import { discountOf, pricesOf, type Promo } from "../../main/web/storefront/coupons";
 import { openPage } from "./page";
 
 test.each([
@@ -35,31 +33,3 @@ test.each([
     expect(amountInput(minor)).toBe(typed);
   },
 );
-
-test.each<[string, Discount, number]>([
-  ["an amount is taken off", { type: "AMOUNT", value: 500 }, 500],
-  ["an amount ends at the subtotal", { type: "AMOUNT", value: 5000 }, 1999],
-  ["a percentage is rounded down", { type: "PERCENT", value: 10 }, 199],
-  ["a percentage ends at its maximum", { type: "PERCENT", value: 10, max: 150 }, 150],
-])("with a coupon, %s", (_, discount, expected) => {
-  const prices = pricesOf([{ wine: { price: 1999 } as Wine, quantity: 1 }]);
-
-  expect(discountOf({ discount } as Coupon, prices)).toBe(expected);
-});
-
-test.each<[Partial<Promo>, number]>([
-  [{}, 280],
-  [{ wines: { types: ["RED"], productIds: [] } }, 180],
-  [{ wines: { types: [], productIds: ["white"] } }, 100],
-  [{ fullPriceOnly: true }, 100],
-  [{ wines: { types: ["RED"], productIds: [] }, fullPriceOnly: true }, 0],
-])("a code with %j takes %i off the quoted lines", (limits, expected) => {
-  const lines = [
-    { wine: { id: "red", type: "RED", price: 1000 } as Wine, quantity: 2 },
-    { wine: { id: "white", type: "WHITE", price: 1000 } as Wine, quantity: 1 },
-  ];
-  const quote = { lines: [{ productId: "red", amount: 1800, fullPrice: false }] } as PriceQuote;
-  const code = { discount: { type: "PERCENT", value: 10 }, ...limits } as Promo;
-
-  expect(discountOf(code, pricesOf(lines, quote))).toBe(expected);
-});

@@ -1,7 +1,7 @@
 import type { Order } from "./api";
 import { apiPath } from "./apiPath";
-import { isNothingKept, sumOf } from "./bought";
 import { money } from "./format";
+import { isNothingKept } from "./orderFacts";
 import { useLoaded } from "./useLoaded";
 
 /**
@@ -13,6 +13,7 @@ export function OrderTotal({ of: order }: { of: Order }) {
   const { data: refunds } = useLoaded(
     isRefunded ? apiPath("/api/orders/{id}/refunds", { id: order.id, all: true }) : undefined,
   );
-  if (isRefunded) return refunds ? <s>{money(sumOf(refunds, "amount"))}</s> : null;
+  const refunded = refunds?.at(-1)?.runningTotal;
+  if (isRefunded) return refunded ? <s>{money(refunded.amount)}</s> : null;
   return order.total > 0 ? <>{money(order.total)}</> : null;
 }

@@ -24,6 +24,8 @@ export type PriceQuote = Api["PriceQuote"];
 
 export type NewOrder = Api["NewOrder"];
 export type Order = Api["OrderView"];
+/** A mixed case of an order, or its singles of one wine. */
+export type OrderItem = Api["OrderItemView"];
 export type OrderLine = Api["LineView"];
 export type OrderStatus = Order["status"];
 export type Reason = NonNullable<Order["reason"]>;

@@ -1,10 +1,6 @@
-import type { Api, Order } from "./api";
+import type { Api } from "./api";
 import { money } from "./format";
 import { localized } from "./language";
-
-/** Returns the part of an order's discount that is not a saving: its promo code and goodwill. */
-export const promoDiscountOf = ({ discount, savings = [] }: Order) =>
-  savings.reduce((rest, { amount }) => rest - amount, discount);
 
 type Props = { of: Api["OrderSaving"][] | undefined; format?: (amount: number) => string };
 

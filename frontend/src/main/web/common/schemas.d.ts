@@ -211,6 +211,9 @@ export interface paths {
     "/api/customers/{id}/contact": {
         get: operations["customerContact"];
     };
+    "/api/customers/{id}/order-quotes": {
+        post: operations["customerOrderQuoteOrder"];
+    };
     "/api/customers/{id}/orders": {
         get: operations["customerOrderList"];
         post: operations["customerOrderPlace"];
@@ -393,6 +396,9 @@ export interface paths {
     };
     "/api/orders/{id}/actions": {
         get: operations["staffActionList_1"];
+    };
+    "/api/orders/{id}/addition-quotes": {
+        post: operations["customerOrderQuoteAddition"];
     };
     "/api/orders/{id}/additions": {
         post: operations["customerOrderAddWines"];
@@ -1993,6 +1999,7 @@ export interface components {
             cost: number;
             export?: boolean;
             freeFrom?: number;
+            total?: number;
             vatPercent?: number;
         };
         DeliveryRates: {
@@ -2063,6 +2070,7 @@ export interface components {
             discount: components["schemas"]["Discount"];
             fullPriceOnly?: boolean;
             minimumSubtotal: number;
+            terms: components["schemas"]["PromoCodeTerms"];
             wines?: components["schemas"]["WineSelection"];
         };
         DiscountRuleView: {
@@ -3336,6 +3344,14 @@ export interface components {
             qrCode?: components["schemas"]["PaymentQrCode"];
             reference?: string;
         };
+        OrderQuote: {
+            deliveryCost: number;
+            promoCodeDiscount: number;
+            promoCodeProblem?: "UNKNOWN" | "NOT_OWNER" | "USED" | "EXPIRED" | "NOT_YET_VALID" | "BELOW_MINIMUM" | "EMAIL_NOT_CONFIRMED" | "NO_ELIGIBLE_WINE";
+            savings: components["schemas"]["NamedSaving"][];
+            subtotal: number;
+            total: number;
+        };
         OrderRecord: {
             cancellationNote?: string;
             notes: components["schemas"]["RecordedNote"][];
@@ -3399,6 +3415,8 @@ export interface components {
             subtotal: number;
             termsVersion?: string;
             total: number;
+            totalLessKeptForBox?: number;
+            totalWith?: components["schemas"]["TotalWith"];
             updatedAt: string;
             vat?: number;
         };
@@ -3437,6 +3455,7 @@ export interface components {
             code: string;
             discount: components["schemas"]["Discount"];
             minimumSubtotal: number;
+            terms: components["schemas"]["PromoCodeTerms"];
             used: boolean;
             usedByOrder?: string;
             validFrom?: string;
@@ -3884,23 +3903,39 @@ export interface components {
             plusDelivery: boolean;
         };
         PriceQuote: {
+            items: components["schemas"]["QuotedItem"][];
             lines: components["schemas"]["QuotedLine"][];
             next?: components["schemas"]["NextDiscount"];
+            promoCodes: components["schemas"]["QuotedPromoCode"][];
             saving: number;
             savings: components["schemas"]["NamedSaving"][];
             subtotal: number;
+            total: number;
+            vat: number;
         };
         PriceQuoteRequest: {
             cases?: components["schemas"]["PriceQuoteRequestCase"][];
+            deliveryCost?: number;
             lines: components["schemas"]["PriceQuoteRequestLine"][];
+            promoCodes?: components["schemas"]["PriceQuoteRequestCode"][];
+            vatPercent?: number;
         };
         PriceQuoteRequestCase: {
             caseId: string;
             quantity: number;
         };
+        PriceQuoteRequestCode: {
+            code: string;
+            fullPriceOnly: boolean;
+            max?: number;
+            minimumSubtotal: number;
+            percent: number;
+            wines: components["schemas"]["WineSelection"];
+        };
         PriceQuoteRequestLine: {
             productId: string;
             quantity: number;
+            unitPrice?: number;
         };
         PriceRule: {
             amount?: number;
@@ -4064,6 +4099,12 @@ export interface components {
             role: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN";
             unclaimed?: boolean;
         };
+        PromoCodeTerms: {
+            fullPriceOnly: boolean;
+            max?: number;
+            percent: number;
+            wines: components["schemas"]["WineSelection"];
+        };
         ProviderCode: {
             code: string;
             state: string;
@@ -4110,10 +4151,22 @@ export interface components {
             shortfall: number;
             total: number;
         };
+        QuotedItem: {
+            afterSaving?: number;
+            amount: number;
+            id: string;
+        };
         QuotedLine: {
             amount: number;
             fullPrice: boolean;
             productId: string;
+        };
+        QuotedPromoCode: {
+            code: string;
+            discount: number;
+            problem?: "BELOW_MINIMUM" | "NO_ELIGIBLE_WINE" | "FULL_PRICE_ONLY";
+            total: number;
+            vat: number;
         };
         RaisedLimit: {
             bottlesMax: number;
@@ -4188,6 +4241,10 @@ export interface components {
             productId: string;
             quantity: number;
         };
+        RefundTotal: {
+            amount: number;
+            delivery: number;
+        };
         RefundView: {
             amount: number;
             delivery?: number;
@@ -4197,6 +4254,7 @@ export interface components {
             reason?: string;
             refundedAt?: string;
             requestedAt: string;
+            runningTotal?: components["schemas"]["RefundTotal"];
             settlement?: string;
             state: "REQUESTED" | "ACCEPTED" | "HELD" | "FAILED" | "DUE" | "REFUNDED" | "SETTLED" | "SET_OFF" | "CHARGED_BACK";
             status: "PENDING" | "REFUNDED";
@@ -4500,6 +4558,7 @@ export interface components {
             startsAt: string;
             status: "SCHEDULED" | "OPEN" | "SOLD_OUT" | "PAUSED" | "CLOSED";
             tiers?: components["schemas"]["Tier"][];
+            totals?: number[];
             unpaid?: number;
             waiting: number;
         };
@@ -4941,6 +5000,10 @@ export interface components {
             expiresIn: number;
             refreshToken: string;
             tokenType: string;
+        };
+        TotalWith: {
+            delivery: number;
+            pickup: number;
         };
         TransferAssignment: {
             accept?: "PAYS" | "TOO_LITTLE" | "TOO_MUCH" | "ALREADY_PAID" | "TOO_LATE" | "POSSIBLE_DUPLICATE" | "REVERSED" | "TEXTS_DIFFER" | "OWN_UPLOAD";
@@ -6491,6 +6554,26 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    customerOrderQuoteOrder: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewOrder"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderQuote"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     customerOrderList: {
         parameters: {
             query?: {
@@ -7582,6 +7665,26 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["StaffAction"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerOrderQuoteAddition: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewOrder"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderQuote"];
                 };
             };
             default: components["responses"]["Problem"];

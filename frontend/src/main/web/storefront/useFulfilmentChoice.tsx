@@ -139,7 +139,7 @@ export function useFulfilmentChoice(
     </Collapsed>
   );
   const vatPercent = (place === DELIVERY && offered.vatVaries ? quote : offered)?.vatPercent;
-  return { deliveryCost, fields, isDelivery: place === DELIVERY, vatPercent };
+  return { deliveryCost, fields, isDelivery: place === DELIVERY, vatPercent, quote };
 }
 
 const placeOf = (fulfilment: Fulfilment | undefined) =>

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
+import type { Api, Coupon, DiscountQuote } from "../common/api";
 import { apiPath } from "../common/apiPath";
 import { now } from "../common/clock";
 import { Field } from "../common/Field";
@@ -10,8 +11,8 @@ import { useAction } from "../common/useAction";
 import { useLoaded } from "../common/useLoaded";
 import { orderTexts } from "../messages/later";
 import { LoginLinkForm } from "./account/LoginLink";
+import { usePriceQuote } from "./basket/usePriceQuote";
 import { useDraft } from "./checkoutDraft";
-import { discountOf, eligibleLines, type Prices, type Promo } from "./coupons";
 
 const text = orderTexts.basket.coupon;
 
@@ -24,13 +25,27 @@ const RETURN = { attempts: 5, millis: 1000 };
 const plain = (code: string) =>
   code.toUpperCase().replace(/[\s-]/g, "").replace(/[IL]/g, "1").replace(/O/g, "0");
 
-type Buyer = { email?: string; hasUnpaidOrder?: boolean };
+/** One of the customer's own coupons, or a quoted discount code. */
+type Promo = Pick<DiscountQuote, "code" | "terms" | "minimumSubtotal"> & Partial<Coupon>;
+
+/** What is to be priced. The `subtotal` has the list prices on the page. */
+type Basket = {
+  request: Api["PriceQuoteRequest"];
+  subtotal: number;
+  /** Whether the page shows no total, and so needs a quote only if there is a code. */
+  isOnlyForCodes?: boolean;
+};
+
+type Buyer = { email?: string; hasUnpaidOrder?: boolean; isOrdering?: boolean };
 
 /**
- * Returns the promo code for an order with these prices, and its one field. The customer's coupon with
- * the highest discount is applied by default.
+ * Returns the promo code for an order, its one field, and the quote with it. The customer's coupon
+ * with the highest discount is applied by default.
  */
-export function usePromoCode(prices: Prices, { email, hasUnpaidOrder = false }: Buyer = {}) {
+export function usePromoCode(
+  { request, subtotal, isOnlyForCodes }: Basket,
+  { email, hasUnpaidOrder = false, isOrdering = false }: Buyer = {},
+) {
   const [choice, choose] = useDraft("promoCode");
   const [typed = "", setTyped] = useDraft("typedCode");
   const own = useLoaded(
@@ -38,24 +53,39 @@ export function usePromoCode(prices: Prices, { email, hasUnpaidOrder = false }: 
     ({ content }) =>
       content.some(({ code, used }) => used && code === choice) ? 3 * RETURN.millis : undefined,
   );
-  const [quote, setQuote] = useState<Promo>();
+  const [entered, setEntered] = useState<Promo>();
   const [wasInterrupted, setInterrupted] = useState(false);
   const { isBusy, problem, run } = useAction();
   const [query, changeQuery] = useQuery();
   const form = useRef<HTMLFormElement>(null);
 
   const coupons: Promo[] = own.data?.content ?? [];
-  const known = quote ? [quote, ...coupons] : coupons;
-  const usable = known
-    .filter((it) => !unusableReason(it, prices))
-    .sort((a, b) => discountOf(b, prices) - discountOf(a, prices));
+  const known = entered ? [entered, ...coupons] : coupons;
+  const valid = known.filter((it) => !invalidReason(it));
+  const promoCodes = valid.map(({ code, minimumSubtotal, terms }) => ({
+    code,
+    minimumSubtotal,
+    ...terms,
+  }));
+  const { quote, isLoading } = usePriceQuote(
+    isOnlyForCodes && valid.length === 0 ? { lines: [] } : { ...request, promoCodes },
+    subtotal,
+    isOrdering,
+  );
+  const outcomeOf = ({ code }: Promo) => quote?.promoCodes.find((it) => it.code === code);
+  // If the quote has failed, the customer must not lose a coupon. The order then decides.
+  const usable = quote
+    ? quote.promoCodes.flatMap((it) =>
+        it.problem ? [] : valid.filter(({ code }) => code === it.code),
+      )
+    : valid.filter(({ minimumSubtotal }) => subtotal >= minimumSubtotal);
   const chosen = known.find(({ code }) => code === choice);
   const promo = choice === "" ? undefined : (usable.find((it) => it === chosen) ?? usable[0]);
 
   const requestQuote = async (code: string, attempts = 1): Promise<Promo> => {
     try {
       const quoted = await call("POST", "/api/discount-codes/quotes", { body: { code } });
-      setQuote(quoted);
+      setEntered(quoted);
       return quoted;
     } catch (error) {
       const isInUse = error instanceof RejectedError && IN_USE.includes(error.problem.code);
@@ -84,7 +114,8 @@ export function usePromoCode(prices: Prices, { email, hasUnpaidOrder = false }: 
 
   const error = problem
     ? rejectionReason(problem, isLoggedIn() && !own.data, hasUnpaidOrder)
-    : chosen && unusableReason(chosen, prices, hasUnpaidOrder);
+    : chosen &&
+      (invalidReason(chosen, hasUnpaidOrder) ?? inapplicableReason(chosen, outcomeOf(chosen)));
   const afterLink = `/basket?${new URLSearchParams({ code: typed })}`;
   const labelOf = (it: Promo) =>
     coupons.includes(it) && it.validUntil ? text.own({ until: day(it.validUntil) }) : it.code;
@@ -116,6 +147,7 @@ export function usePromoCode(prices: Prices, { email, hasUnpaidOrder = false }: 
         </button>
         <p role="status" class={error || wasInterrupted ? "notice warning" : "soft"}>
           {!isBusy &&
+            !isLoading &&
             (error
               ? `${error} ${wasInterrupted && typed ? text.clearToOrder : ""}`
               : promo && promo === chosen && (wasInterrupted ? text.appliedAtOrder : text.applied))}
@@ -130,7 +162,7 @@ export function usePromoCode(prices: Prices, { email, hasUnpaidOrder = false }: 
       {usable.map((it) => (
         <div class="collapsed" key={it.code}>
           <p class={it === promo ? "" : "soft"}>
-            <b>−{money(discountOf(it, prices))}</b> {labelOf(it)}
+            {outcomeOf(it) && <b>−{money(outcomeOf(it)!.discount)}</b>} {labelOf(it)}
           </p>
           <button class="link" type="button" onClick={() => choose(it === promo ? "" : it.code)}>
             {it === promo ? text.remove : text.use}
@@ -143,6 +175,11 @@ export function usePromoCode(prices: Prices, { email, hasUnpaidOrder = false }: 
   return {
     promo,
     field,
+    quote,
+    /** The discount, the total and its VAT with the chosen code, or else without one. */
+    totals: promo ? outcomeOf(promo) : quote && { ...quote, discount: 0 },
+    /** Whether the quote that decides about the code is still to come. */
+    isPending: isLoading && valid.length > 0,
     /**
      * Returns whether the field is empty. Otherwise it applies the typed code, and the customer has
      * to see the new total or the error before ordering.
@@ -157,8 +194,8 @@ export function usePromoCode(prices: Prices, { email, hasUnpaidOrder = false }: 
     /** Drops the code after the saga has rejected it, and finds out why. */
     async onRejected() {
       choose("");
-      setQuote(undefined);
-      await (quote && quote === promo ? run(() => requestQuote(quote.code)) : own.reload());
+      setEntered(undefined);
+      await (entered && entered === promo ? run(() => requestQuote(entered.code)) : own.reload());
     },
   };
 }
@@ -181,14 +218,18 @@ function rejectionReason(
   return reasons[code] ?? text.notChecked;
 }
 
-/** Returns undefined if the code can be used. */
-function unusableReason(promo: Promo, prices: Prices, hasUnpaidOrder = false) {
-  const { used, validFrom, validUntil, minimumSubtotal } = promo;
+/** Returns undefined if the code can be used for some order now. */
+function invalidReason({ used, validFrom, validUntil }: Promo, hasUnpaidOrder = false) {
   if (used) return hasUnpaidOrder ? text.inUnpaidOrder : text.used;
   if (validUntil && Date.parse(validUntil) <= now()) return text.expired;
   if (validFrom && now() < Date.parse(validFrom)) return text.notYet({ from: deadline(validFrom) });
-  if (prices.subtotal < minimumSubtotal) return text.minimum({ amount: money(minimumSubtotal) });
-  if (eligibleLines(promo, prices).length > 0) return undefined;
-  const isSelected = eligibleLines({ ...promo, fullPriceOnly: false }, prices).length > 0;
-  return isSelected ? text.fullPriceOnly : text.noEligibleWine;
+  return undefined;
 }
+
+const inapplicableReason = ({ minimumSubtotal }: Promo, outcome?: Api["QuotedPromoCode"]) =>
+  outcome?.problem &&
+  {
+    BELOW_MINIMUM: text.minimum({ amount: money(minimumSubtotal) }),
+    FULL_PRICE_ONLY: text.fullPriceOnly,
+    NO_ELIGIBLE_WINE: text.noEligibleWine,
+  }[outcome.problem];

@@ -8,7 +8,7 @@ import { useLoaded } from "../../common/useLoaded";
 import type { Participation } from "../api";
 import { Board } from "../Board";
 import { emailColumns } from "../EmailsPage";
-import { OrderLink, useItemTexts } from "../order/OrdersPage";
+import { OrderLink, itemTextsOf } from "../order/OrdersPage";
 import { Rows } from "../Rows";
 import { Section } from "../Section";
 import { Since } from "../Since";
@@ -110,7 +110,7 @@ export function CustomerPage({ id }: { id: string }) {
 
 const Items = ({ of: order }: { of: Order }) => (
   <>
-    {useItemTexts(order).map((item) => (
+    {itemTextsOf(order).map((item) => (
       <div class="wide-cell">{item}</div>
     ))}
   </>

@@ -1,14 +1,17 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { OrReason } from "../order/OrReason";
 import { applies } from "../../common/actions";
-import type { NewOrder, Order, Wine } from "../../common/api";
+import type { Api, NewOrder, Order, Wine } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
-import { Field, fieldsOf } from "../../common/Field";
+import { Field } from "../../common/Field";
 import { money } from "../../common/format";
 import { postOnce } from "../../common/postOnce";
+import { Savings } from "../../common/savings";
+import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
+import { useQuoted } from "../../common/useQuoted";
 import type { User } from "../../common/user";
 import { titleOf } from "../../common/wineTexts";
 import { DialogButton } from "../Action";
@@ -27,6 +30,9 @@ export const PhoneOrder = ({ customer: { id, name } }: { customer: User }) => (
     <StaffOrderForm
       consent={words.requestedByCustomer({ name })}
       place={(body) => postOnce(apiPath("/api/customers/{id}/orders", { id }), body)}
+      requestQuote={(body) =>
+        call("POST", apiPath("/api/customers/{id}/order-quotes", { id }), { body })
+      }
     />
     <p class="soft">{words.orderDetail}</p>
   </Section>
@@ -54,18 +60,30 @@ export const AddWines = ({
         <StaffOrderForm
           consent={words.addWines.requested}
           place={(body) => postOnce(apiPath("/api/orders/{id}/additions", { id }), body)}
+          requestQuote={(body) =>
+            call("POST", apiPath("/api/orders/{id}/addition-quotes", { id }), { body })
+          }
         />
       </div>
     </DialogButton>
   </OrReason>
 );
 
-type FormProps = { consent: string; place: (body: NewOrder) => Promise<Order> };
+type FormProps = {
+  consent: string;
+  place: (body: NewOrder) => Promise<Order>;
+  requestQuote: (body: NewOrder) => Promise<Api["OrderQuote"]>;
+};
 
-function StaffOrderForm({ consent, place }: FormProps) {
+/** The milliseconds without typing after which the quote is requested. */
+const DEBOUNCE_MILLIS = 300;
+
+function StaffOrderForm({ consent, place, requestQuote }: FormProps) {
   const [input, setInput] = useState("");
   const [lines, setLines] = useState<Line[]>([]);
   const [placed, setPlaced] = useState<string>();
+  const [promoCode, setPromoCode] = useState("");
+  const [mayWait, setMayWait] = useState(false);
   const { isBusy, problem, run } = useAction();
 
   const add = (wine: Wine) => {
@@ -73,26 +91,35 @@ function StaffOrderForm({ consent, place }: FormProps) {
     setInput("");
     setPlaced(undefined);
   };
+  const isShort = lines.some(({ wine, quantity }) => quantity > wine.available);
+  const body: NewOrder = {
+    lines: lines.map(({ wine, quantity }) => ({
+      productId: wine.id,
+      quantity,
+      expectedPrice: wine.price,
+    })),
+    ...(promoCode.trim() && { promoCode: promoCode.trim() }),
+    ...(mayWait && isShort && lines.length === 1 && { whenOutOfStock: "BACKORDER" }),
+  };
+  const isComplete = lines.length > 0 && lines.every(({ quantity }) => quantity > 0);
+  const quoted = useQuoted(isComplete && body, () => requestQuote(body), DEBOUNCE_MILLIS);
+  const { quote } = quoted;
+  // Staff tell the customer the amount, so they wait for it. A failed quote blocks no order.
+  const isBlocked = isBusy || !(quote ?? quoted.problem);
   const submit = (event: SubmitEvent) => {
-    const { promoCode, backorder } = fieldsOf(event);
-    const body: NewOrder = {
-      lines: lines.map(({ wine, quantity }) => ({
-        productId: wine.id,
-        quantity,
-        expectedPrice: wine.price,
-      })),
-      ...(promoCode && { promoCode }),
-      ...(backorder && { whenOutOfStock: "BACKORDER" }),
-    };
+    event.preventDefault();
+    if (isBlocked) return;
     void run(async () => {
       setPlaced((await place(body)).id);
       setLines([]);
+      setPromoCode("");
+      setMayWait(false);
     });
   };
-  const isShort = lines.some(({ wine, quantity }) => quantity > wine.available);
   // The storefront has texts for these rejections too, but those address the customer.
   const rejections: Record<string, string> = words.rejections;
-  const rejection = problem && (obstacles[problem.cause ?? ""] ?? rejections[problem.code]);
+  const failure = problem ?? quoted.problem;
+  const rejection = failure && (obstacles[failure.cause ?? ""] ?? rejections[failure.code]);
   return (
     <>
       <Field
@@ -114,13 +141,25 @@ function StaffOrderForm({ consent, place }: FormProps) {
           {isShort &&
             (lines.length === 1 ? (
               <label class="check">
-                <input type="checkbox" name="backorder" />
+                <input
+                  type="checkbox"
+                  name="backorder"
+                  checked={mayWait}
+                  onChange={({ currentTarget }) => setMayWait(currentTarget.checked)}
+                />
                 <span>{words.backorder}</span>
               </label>
             ) : (
               <p class="notice warning">{words.tooFew}</p>
             ))}
-          <Field name="promoCode" label={words.promoCode} maxLength={64} />
+          <Field
+            name="promoCode"
+            label={words.promoCode}
+            maxLength={64}
+            value={promoCode}
+            onInput={({ currentTarget }) => setPromoCode(currentTarget.value)}
+          />
+          <div role="status">{quote && <QuotedSum of={quote} />}</div>
           <label class="check">
             <input type="checkbox" required />
             <span>{consent}</span>
@@ -130,17 +169,39 @@ function StaffOrderForm({ consent, place }: FormProps) {
               {rejection}
             </p>
           ) : (
-            <Failure of={problem} />
+            <Failure of={failure} />
           )}
-          <button class="button primary" aria-disabled={isBusy}>
-            {words.place({
-              amount: money(lines.reduce((sum, it) => sum + it.wine.price * it.quantity, 0)),
-            })}
+          <button class="button primary" aria-disabled={isBlocked}>
+            {quote && !quote.promoCodeProblem
+              ? words.place({ amount: money(quote.total) })
+              : words.placeUnquoted}
           </button>
         </form>
       )}
       <div role="status">{placed && <Placed key={placed} id={placed} />}</div>
     </>
+  );
+}
+
+function QuotedSum({ of: quote }: { of: Api["OrderQuote"] }) {
+  if (quote.promoCodeProblem)
+    return <p class="notice warning">{words.promoCodeProblems[quote.promoCodeProblem]}</p>;
+  return (
+    <dl class="sum">
+      <Savings of={quote.savings} />
+      {quote.promoCodeDiscount > 0 && (
+        <div>
+          <dt>{text.promoCode}</dt>
+          <dd>−{money(quote.promoCodeDiscount)}</dd>
+        </div>
+      )}
+      {quote.deliveryCost > 0 && (
+        <div>
+          <dt>{text.delivery}</dt>
+          <dd>{money(quote.deliveryCost)}</dd>
+        </div>
+      )}
+    </dl>
   );
 }
 

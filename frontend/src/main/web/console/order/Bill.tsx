@@ -1,30 +1,25 @@
 import type { Order, Refund } from "../../common/api";
-import { isNothingKept, sumOf } from "../../common/bought";
 import { deadline, money, number } from "../../common/format";
-import { localized } from "../../common/language";
-import { hasEnded, isUnpaid } from "../../common/orderFacts";
-import { boughtItemsOf } from "../../common/orderItems";
-import { promoDiscountOf, Savings } from "../../common/savings";
+import { isNothingKept, hasEnded, isUnpaid } from "../../common/orderFacts";
+import { Savings } from "../../common/savings";
 import { Table } from "../Board";
 import { Section } from "../Section";
 import { text } from "../text";
-import { useTitles } from "./lineTitles";
+import { WineTitle } from "./WineTitle";
 
 /** A line has no price until its stock is reserved. */
 const priced = (amount: number) => (amount > 0 ? money(amount) : "–");
 
-/** The lines of an order with their prices, the total, and what has become of the money. */
+/** The items of an order with their prices, the total, and what has become of the money. */
 export function Bill({ order, refunds }: { order: Order; refunds: Refund[] }) {
-  const { cases, singles } = boughtItemsOf(order);
   const counts = order.bought ? [text.unitsBought, text.unitsRefunded] : [text.lineQuantity];
-  const titleOf = useTitles(singles);
-  const refunded = sumOf(refunds, "amount");
+  const refunded = refunds.at(-1)?.runningTotal?.amount ?? 0;
   // A refund lowers the total of an order that is still active. An order that has ended keeps its
   // total.
   const isReduced = refunded > 0 && !hasEnded(order);
   return (
     <Section title={text.bill} span={7} aside={<Payment of={order} />}>
-      {cases.length + singles.length > 0 && (
+      {order.items.length > 0 && (
         <Table label={text.bill}>
           <thead>
             <tr>
@@ -37,31 +32,26 @@ export function Bill({ order, refunds }: { order: Order; refunds: Refund[] }) {
             </tr>
           </thead>
           <tbody>
-            {cases.map((item) => (
-              <tr key={item.caseId}>
+            {order.items.map((item) => (
+              <tr key={item.caseId ?? item.productId}>
                 <td>
-                  {localized(item.name)}
-                  <ul class="soft">
-                    {item.wines.map((line) => (
-                      <li key={line.productId}>
-                        {number(line.quantity)} × {titleOf(line)}
-                      </li>
-                    ))}
-                  </ul>
+                  <WineTitle of={item} />
+                  {item.wines && (
+                    <ul class="soft">
+                      {item.wines.map((wine) => (
+                        <li key={wine.productId}>
+                          {number(wine.quantity)} × <WineTitle of={wine} />
+                          {wine.refunded > 0 &&
+                            ` (${text.unitsRefunded}: ${number(wine.refunded)})`}
+                        </li>
+                      ))}
+                    </ul>
+                  )}
                 </td>
                 <td class="amount">{number(item.quantity)}</td>
                 {order.bought && <td class="amount">{number(item.refunded)}</td>}
-                <td class="amount">{priced(item.listPrice / item.quantity)}</td>
+                <td class="amount">{priced(item.unitPrice)}</td>
                 <td class="amount">{priced(item.amount)}</td>
-              </tr>
-            ))}
-            {singles.map((line) => (
-              <tr key={line.productId}>
-                <td>{titleOf(line) || text.wine}</td>
-                <td class="amount">{number(line.quantity)}</td>
-                {order.bought && <td class="amount">{number(line.refunded)}</td>}
-                <td class="amount">{priced(line.unitPrice)}</td>
-                <td class="amount">{priced(line.amount)}</td>
               </tr>
             ))}
           </tbody>
@@ -89,14 +79,14 @@ export function Bill({ order, refunds }: { order: Order; refunds: Refund[] }) {
 const Total = ({ order, isReduced }: { order: Order; isReduced: boolean }) => (
   <>
     <Savings of={order.savings} />
-    {(promoDiscountOf(order) > 0 || order.promoCode) && (
+    {(order.otherDiscount > 0 || order.promoCode) && (
       <div>
         <dt>
           {order.promoCode ? text.promoCode : text.orderDiscount}{" "}
           {order.promoCode && <code>{order.promoCode}</code>}
           {order.promoCodeLapsed && <div class="soft">{text.promoCodeLapsed}</div>}
         </dt>
-        <dd>{promoDiscountOf(order) > 0 ? `−${money(promoDiscountOf(order))}` : "–"}</dd>
+        <dd>{order.otherDiscount > 0 ? `−${money(order.otherDiscount)}` : "–"}</dd>
       </div>
     )}
     {!!order.deliveryCost && (

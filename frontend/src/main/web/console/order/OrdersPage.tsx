@@ -1,8 +1,7 @@
-import type { Order } from "../../common/api";
+import type { ComponentChildren } from "preact";
+import type { Order, OrderItem } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
-import { localized } from "../../common/language";
-import { numberOf } from "../../common/orderFacts";
-import { splitByCase } from "../../common/orderItems";
+import { isNothingKept, numberOf } from "../../common/orderFacts";
 import { OrderTotal } from "../../common/OrderTotal";
 import { SearchForm, Select } from "../../common/SearchForm";
 import type { Saga } from "../api";
@@ -13,37 +12,48 @@ import { Since } from "../Since";
 import { Board } from "../Board";
 import { OrderState } from "./OrderState";
 import { useOrderSearch } from "./useOrderSearch";
-import { useTitles } from "./lineTitles";
+import { WineTitle } from "./WineTitle";
 
 /** The last eight characters of an order's id, as customers see it. */
 export const shortId = (id: string) => numberOf({ id });
 
-type WithLines = { lines: Saga["lines"]; bought?: Saga["lines"] } & Pick<Order, "cases">;
+type Line = Saga["lines"][number];
+
+/** An order, or anything else that lists wines, such as a saga or a refund. */
+type WithWines = Order | { lines: Line[] };
+
+const joined = (parts: ComponentChildren[]) => parts.flatMap((it, at) => (at ? [", ", it] : [it]));
+
+const counted = (of: { productId?: string; name?: string }, count: number, ordered = count) => (
+  <>
+    <WineTitle of={of} /> × {count}
+    {count < ordered && ` (${text.ordered({ count: ordered })})`}
+  </>
+);
 
 /**
  * Describes each item that an order still has, or that was bought if all are refunded. A mixed case
  * has its wines in brackets.
  */
-export function useItemTexts({ lines: kept, bought = [], cases }: WithLines) {
-  const lines = kept.length > 0 ? kept : bought;
-  const titleOf = useTitles(lines);
-  const describe = (line: Saga["lines"][number]) => {
-    const { quantity, left = quantity } = line;
-    return `${titleOf(line) || text.wine} × ${left}${left < quantity ? ` (${text.ordered({ count: quantity })})` : ""}`;
-  };
-  const items = splitByCase({ lines, cases });
-  return [
-    ...items.cases.map(
-      ({ name, quantity, wines }) =>
-        `${localized(name)} × ${quantity} (${wines.map(describe).join(", ")})`,
-    ),
-    ...items.singles.map(describe),
-  ];
+export function itemTextsOf(order: WithWines) {
+  if (!("items" in order))
+    return order.lines.map((it) => counted(it, it.left ?? it.quantity, it.quantity));
+  const countOf = ({ quantity, refunded }: Pick<OrderItem, "quantity" | "refunded">) =>
+    isNothingKept(order) ? quantity : quantity - refunded;
+  return order.items.filter(countOf).map((item) => (
+    <>
+      {counted(item, countOf(item))}
+      {item.wines && (
+        <> ({joined(item.wines.filter(countOf).map((it) => counted(it, countOf(it))))})</>
+      )}
+    </>
+  ));
 }
 
-const Wines = ({ of }: { of: WithLines }) => <>{useItemTexts(of).join(", ") || "–"}</>;
-
-export const winesOf = (order: WithLines) => <Wines of={order} />;
+export function winesOf(order: WithWines) {
+  const items = itemTextsOf(order);
+  return <>{items.length > 0 ? joined(items) : "–"}</>;
+}
 
 export const OrderLink = ({ id }: { id: string }) => (
   <a href={`/console/orders/${id}`}>

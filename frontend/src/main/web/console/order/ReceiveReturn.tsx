@@ -7,7 +7,7 @@ import { Field } from "../../common/Field";
 import { money } from "../../common/format";
 import { ReturnItems, titledLinesOf, type TitledLine } from "../../common/returns";
 import { call } from "../../common/session";
-import { useQuoted } from "../../common/useQuote";
+import { useQuoted } from "../../common/useQuoted";
 import { WithdrawalReasonField } from "../../common/WithdrawalReasonField";
 import { CustomerMessage } from "../Board";
 import { amountOf, MoneyField } from "../MoneyField";
@@ -66,7 +66,7 @@ export function ReceiveReturn({ of: { id }, parts, onDone }: Props) {
   const refunds = lines.some(({ refundedInAdvance }) => !refundedInAdvance);
   // Restocking changes no amount.
   const previewed = form && receiptOf(lines, form, undefined);
-  const { quote: preview, problem } = useQuoted(previewed && JSON.stringify(previewed), () =>
+  const { quote: preview, problem } = useQuoted(previewed, () =>
     call("POST", apiPath("/api/returns/{id}/receipt/preview", { id }), { body: previewed! }),
   );
   const receive = async ({ restock, message }: Record<string, string>) => {

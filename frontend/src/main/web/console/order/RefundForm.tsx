@@ -6,11 +6,11 @@ import { money } from "../../common/format";
 import { postOnce } from "../../common/postOnce";
 import { refundsNothing, useQuote } from "../../common/useQuote";
 import { WithdrawalReasonField } from "../../common/WithdrawalReasonField";
+import { orderedTitleOf } from "../../common/wineTexts";
 import { Action } from "../Action";
 import { CustomerMessage, Reason } from "../Board";
 import { amountOf, MoneyField } from "../MoneyField";
 import { text } from "../text";
-import { useTitles } from "./lineTitles";
 import { RestockChoice } from "./RestockChoice";
 import { useUnitFields } from "./useUnitFields";
 import { Withheld } from "./Withheld";
@@ -135,14 +135,13 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
  * they are refunded at the lowered price.
  */
 function AmountFor({ order }: { order: Order }) {
-  const titleOf = useTitles(order.lines);
   return (
     <div class="field">
       <label for="amountFor">{text.amountFor}</label>
       <select class="input" id="amountFor" name="amountFor">
         <option value="">{text.wholeOrder}</option>
         {order.lines.map((line) => (
-          <option value={line.productId}>{titleOf(line)}</option>
+          <option value={line.productId}>{orderedTitleOf(line)}</option>
         ))}
         {!!order.deliveryCost && <option value={DELIVERY}>{text.delivery}</option>}
       </select>

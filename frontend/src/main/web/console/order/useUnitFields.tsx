@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import type { Order } from "../../common/api";
 import { Field } from "../../common/Field";
-import { useTitles } from "./lineTitles";
+import { orderedTitleOf } from "../../common/wineTexts";
 
 /** A number field for each line of an order, and the units that staff have chosen in them. */
 export function useUnitFields(
@@ -9,13 +9,12 @@ export function useUnitFields(
   labelOf: (values: { wine: string; all: number }) => string,
 ) {
   const [counts, setCounts] = useState<Record<string, number>>({});
-  const titleOf = useTitles(order.lines);
   return {
     fields: order.lines.map((line) => (
       <Field
         key={line.productId}
         type="number"
-        label={labelOf({ wine: titleOf(line), all: line.quantity })}
+        label={labelOf({ wine: orderedTitleOf(line), all: line.quantity })}
         min={0}
         max={line.quantity}
         value={counts[line.productId] ?? 0}

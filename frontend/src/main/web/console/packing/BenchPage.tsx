@@ -11,6 +11,7 @@ import { retryWhenLimited } from "../../common/retryWhenLimited";
 import { get } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
+import { orderedTitleOf } from "../../common/wineTexts";
 import { Board } from "../Board";
 import { hasCode } from "../gtin";
 import { CarrierField } from "../order/CarrierField";
@@ -21,7 +22,6 @@ import { text } from "../text";
 import { benchOf, isForBench, nextOf, slipOf, WAITING } from "./orders";
 import { Recipient } from "./Recipient";
 import { ScanField } from "./ScanField";
-import { useTitles } from "../order/lineTitles";
 import { ALONE, boxPathOf, withBox } from "./box";
 import { BoxOrders } from "./BoxOrders";
 import { takeStep, type Step } from "../order/takeStep";
@@ -91,7 +91,6 @@ type Props = { order: Order; post: (...step: Step) => void; isBusy: boolean };
 function Packing({ order, post, isBusy }: Props) {
   const [counts, setCounts] = useState<Record<string, number>>({});
   const wines = useWines(order);
-  const titleOf = useTitles(order.lines);
   const { pack, makeReady, ship } = order.actions;
   const obstacle = obstacleTo(ship) ?? obstacleTo(makeReady);
   const isComplete = order.lines.every((line) => counts[line.productId] === line.quantity);
@@ -107,7 +106,7 @@ function Packing({ order, post, isBusy }: Props) {
     const line = lines.find((it) => counts[it.productId] !== it.quantity) ?? lines[0];
     if (!line) return undefined;
     const before = counts[line.productId] ?? 0;
-    if (before === line.quantity) return text.oneTooMany({ wine: titleOf(line) });
+    if (before === line.quantity) return text.oneTooMany({ wine: orderedTitleOf(line) });
     setCounts({ ...counts, [line.productId]: before + 1 });
     return true;
   };
@@ -131,7 +130,7 @@ function Packing({ order, post, isBusy }: Props) {
                 }
               />
               <span>
-                <b>{quantity} ×</b> {titleOf(order.lines[index]!)}
+                <b>{quantity} ×</b> {orderedTitleOf(order.lines[index]!)}
               </span>
             </label>
             <span role="status">

@@ -1,12 +1,10 @@
 import { useEffect, useState } from "preact/hooks";
-import type { Order, OrderLine, Store } from "../../common/api";
+import type { Order, OrderItem, Store } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Brand } from "../../common/Brand";
 import { Failure } from "../../common/Failure";
 import { longDay, time } from "../../common/format";
 import { getIfExists } from "../../common/getIfExists";
-import { localized } from "../../common/language";
-import { splitByCase } from "../../common/orderItems";
 import { Page } from "../../common/Page";
 import { retryWhenLimited } from "../../common/retryWhenLimited";
 import { useQuery } from "../../common/router";
@@ -19,9 +17,9 @@ import { text } from "../text";
 import { Barcode } from "./Barcode";
 import { allOrders } from "./orders";
 import { Recipient } from "./Recipient";
-import { lineTitleOf, loadTitles } from "../order/lineTitles";
 import { loadBox, withBox, type Box } from "./box";
 import { GiftMessage } from "../../common/GiftMessage";
+import { orderedTitleOf } from "../../common/wineTexts";
 
 /** `orders` has only one order of each box, because the orders of a box share a slip. */
 type Slips = {
@@ -95,7 +93,6 @@ async function load(query: URLSearchParams): Promise<Slips> {
     boxes.set(order.id, box);
     orders.push(withBox(order, box));
   }
-  await loadTitles(orders.flatMap(({ lines }) => lines));
   const names = new Map<string, string>();
   for (const customer of new Set(orders.flatMap(({ customerId }) => customerId ?? []))) {
     // A customer who has deleted the account still gets the parcel.
@@ -148,7 +145,9 @@ const Slip = ({ order, of: { boxes, names, stores } }: { order: Order; of: Slips
 
 /** Lists the bottles of each mixed case under its name, and then the singles. */
 function Contents({ of: order }: { of: Order }) {
-  const { cases, singles } = splitByCase(order);
+  const items = order.items.filter(({ quantity, refunded }) => refunded < quantity);
+  const cases = items.filter(({ wines }) => wines);
+  const singles = items.filter(({ wines }) => !wines);
   return (
     <table class="table">
       <thead>
@@ -157,10 +156,13 @@ function Contents({ of: order }: { of: Order }) {
           <th scope="col">{text.wine}</th>
         </tr>
       </thead>
-      {cases.map(({ name, quantity, wines }) => (
+      {cases.map((item) => (
         <Group
-          heading={text.mixedCases.ordered({ count: quantity, name: localized(name) })}
-          lines={wines}
+          heading={text.mixedCases.ordered({
+            count: item.quantity - item.refunded,
+            name: orderedTitleOf(item),
+          })}
+          lines={item.wines!.filter(({ kept }) => kept > 0)}
         />
       ))}
       {singles.length > 0 && (
@@ -170,7 +172,9 @@ function Contents({ of: order }: { of: Order }) {
   );
 }
 
-const Group = ({ heading, lines }: { heading: string | false; lines: OrderLine[] }) => (
+type GroupProps = { heading: string | false; lines: Pick<OrderItem, "name" | "kept">[] };
+
+const Group = ({ heading, lines }: GroupProps) => (
   <tbody>
     {heading && (
       <tr>
@@ -182,9 +186,9 @@ const Group = ({ heading, lines }: { heading: string | false; lines: OrderLine[]
     {lines.map((line) => (
       <tr>
         <td>
-          <i /> <b>{line.quantity}</b>
+          <i /> <b>{line.kept}</b>
         </td>
-        <td>{lineTitleOf(line)}</td>
+        <td>{orderedTitleOf(line)}</td>
       </tr>
     ))}
   </tbody>

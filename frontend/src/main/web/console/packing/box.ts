@@ -16,13 +16,13 @@ export async function loadBox(order: Order): Promise<Box> {
   return path ? retryWhenLimited(() => get(path)) : ALONE;
 }
 
-/** Returns the order with the lines of all orders in its box merged into it. */
+/** Returns the order with the lines and items of all orders in its box merged into it. */
 export function withBox(order: Order, { together }: Box): Order {
   const lines = new Map<string, Order["lines"][number]>();
   for (const line of [order, ...together].flatMap((it) => it.lines)) {
     const before = lines.get(line.productId)?.quantity ?? 0;
     lines.set(line.productId, { ...line, quantity: before + line.quantity });
   }
-  const cases = [order, ...together].flatMap((it) => it.cases ?? []);
-  return { ...order, lines: [...lines.values()], cases };
+  const items = [order, ...together].flatMap((it) => it.items);
+  return { ...order, lines: [...lines.values()], items };
 }

@@ -2,7 +2,7 @@ import { useRef, useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { accountTexts, orderTexts } from "../../messages/later";
-import type { Campaign, Claim, Coupon, Discount } from "../../common/api";
+import type { Api, Campaign, Claim, Discount } from "../../common/api";
 import { now } from "../../common/clock";
 import { day, isInWon, money, number, time } from "../../common/format";
 import { useSecondsLeft } from "../../common/Countdown";
@@ -19,6 +19,9 @@ import { AccountPage } from "./AccountPage";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { call } from "../../common/session";
 import { SaveReceipt } from "../SaveReceipt";
+
+/** A coupon that was just claimed is shown before the list has it, with the terms of its campaign. */
+type Coupon = Omit<Api["OwnCoupon"], "terms">;
 
 /**
  * A campaign is shown this many milliseconds before it begins, so that customers can wait for it on

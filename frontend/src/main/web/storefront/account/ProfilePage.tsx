@@ -15,7 +15,7 @@ import { shop } from "../../common/shop";
 import { TwoFactor } from "../../common/TwoFactor";
 import { useLoaded } from "../../common/useLoaded";
 import { logOut, remember, user as rememberedUser } from "../../common/user";
-import { splitByCase, titledItems } from "../../common/orderItems";
+import { orderedTitleOf } from "../../common/wineTexts";
 import { messages } from "../../messages";
 import { accountTexts, loginTexts, orderTexts, providerTexts } from "../../messages/later";
 import { Unloaded } from "../Unloaded";
@@ -219,12 +219,8 @@ function StillToCome() {
       <ul>
         {orders.map((order) => (
           <li key={order.id}>
-            <a href={`/orders/${order.id}`}>
-              {titledItems(splitByCase(order))
-                .map(({ title }) => title)
-                .join(", ")}
-            </a>
-            : {orderTexts.orders.statuses[order.displayStatus]}
+            <a href={`/orders/${order.id}`}>{order.items.map(orderedTitleOf).join(", ")}</a>:{" "}
+            {orderTexts.orders.statuses[order.displayStatus]}
           </li>
         ))}
       </ul>

@@ -15,6 +15,7 @@ import { PriceNotes } from "../../common/Price";
 import { sharesOf } from "../../common/sales";
 import { SeveralShares } from "./SeveralShares";
 import { useShare } from "./useShare";
+import { useTotal } from "../useTotal";
 
 type Props = { allocation: OwnAllocation; reload: () => Promise<void> };
 
@@ -108,6 +109,7 @@ function Take({ allocation, reload, pack }: Props & { pack: number }) {
   const { saleId, productId, quantity, taken, price, declined } = allocation;
   const left = quantity - taken;
   const [wanted, setRequested] = useState(left);
+  const { total, delivery } = useTotal([{ productId, quantity: wanted, price }], "agreed");
   const { take, decline, isBusy, problem } = useShare(saleId, reload);
   const id = useId();
   const text = releaseTexts.allocation;
@@ -117,7 +119,9 @@ function Take({ allocation, reload, pack }: Props & { pack: number }) {
     <>
       <p class="soft" role="status">
         {declined ? text.declined : text.noHurry({ count: left })}{" "}
-        {minimum > 1 && offerTexts.minimum({ count: minimum * pack })}
+        {minimum > 1 && offerTexts.minimum({ count: minimum * pack })}{" "}
+        {delivery.note ||
+          (delivery.cost > 0 && messages.fulfilment.cost({ amount: money(delivery.cost) }))}
       </p>
       <div class="row">
         {left > 1 && (
@@ -136,7 +140,7 @@ function Take({ allocation, reload, pack }: Props & { pack: number }) {
           aria-disabled={isBusy}
           onClick={() => take([{ productId, quantity: wanted }])}
         >
-          {text.take({ count: wanted, total: money(wanted * price), pack })}
+          {text.take({ count: wanted, total: money(total), pack })}
         </button>
         {!declined && taken === 0 && (
           <button class="button" type="button" aria-disabled={isBusy} onClick={decline}>

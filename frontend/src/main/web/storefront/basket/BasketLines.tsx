@@ -1,6 +1,6 @@
 import type { ComponentProps } from "preact";
 import { useEffect } from "preact/hooks";
-import type { Order } from "../../common/api";
+import type { Api, Order, PriceQuote } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { money } from "../../common/format";
 import { localized } from "../../common/language";
@@ -11,6 +11,7 @@ import { titleOf } from "../../common/wineTexts";
 import { messages } from "../../messages";
 import { orderTexts, savingTexts } from "../../messages/later";
 import { CaseContents, CasePicture, volumeOf } from "../shelf/MixedCases";
+import { placeholderOf } from "../useTotal";
 import { Quantity } from "../Quantity";
 import {
   basketCases,
@@ -38,8 +39,12 @@ export function reportStock(lines: BasketLine[]) {
   return !short;
 }
 
+type Props = { lines: BasketLine[]; quote: PriceQuote | undefined; order?: Order };
+
 /** @param order the unpaid order that has reserved these wines */
-export function BasketLines({ lines, order }: { lines: BasketLine[]; order?: Order }) {
+export function BasketLines({ lines, quote, order }: Props) {
+  const itemOf = (id: string, price: number, quantity: number) =>
+    quote?.items.find((it) => it.id === id) ?? { id, amount: placeholderOf([{ price, quantity }]) };
   const cases = basketCases.use();
   const placed = order && basketOrder.get();
   return (
@@ -49,6 +54,7 @@ export function BasketLines({ lines, order }: { lines: BasketLine[]; order?: Ord
           key={line.mixedCase.id}
           line={line}
           cases={cases}
+          item={itemOf(line.mixedCase.id, line.mixedCase.listPrice, line.quantity)}
           reserved={placed ? casesIn(placed, line.mixedCase.id) : 0}
         />
       ))}
@@ -57,6 +63,7 @@ export function BasketLines({ lines, order }: { lines: BasketLine[]; order?: Ord
           key={line.wine.id}
           line={line}
           cases={cases}
+          item={itemOf(line.wine.id, line.wine.price, line.quantity)}
           reserved={placed ? quantityIn(placed, line.wine.id) : 0}
         />
       ))}
@@ -64,7 +71,7 @@ export function BasketLines({ lines, order }: { lines: BasketLine[]; order?: Ord
   );
 }
 
-type LineProps<T> = { line: T; cases: BasketCase[]; reserved: number };
+type LineProps<T> = { line: T; cases: BasketCase[]; item: Api["QuotedItem"]; reserved: number };
 
 /** Polls sooner while stock is short, because a cancelled order's bottles return within a moment. */
 const stockPollInterval =
@@ -72,7 +79,7 @@ const stockPollInterval =
   ({ available }: { available: number }) =>
     available < quantity && !reserved ? 3_000 : 10_000;
 
-function CaseLine({ line, cases, reserved }: LineProps<BasketCase>) {
+function CaseLine({ line, cases, item, reserved }: LineProps<BasketCase>) {
   const { mixedCase, quantity } = line;
   const { data, problem } = useLoaded(
     apiPath("/api/mixed-cases/{id}", { id: mixedCase.id }),
@@ -100,26 +107,25 @@ function CaseLine({ line, cases, reserved }: LineProps<BasketCase>) {
           onRemove={() => updateCase(mixedCase, 0)}
         />
       </div>
-      {!isSoldOut && <CaseAmount line={line} />}
+      {!isSoldOut && <CaseAmount line={line} item={item} />}
     </li>
   );
 }
 
 /** Like every line, a case adds its list price to the subtotal, and the sum has its saving. */
-function CaseAmount({ line: { mixedCase, quantity } }: { line: BasketCase }) {
-  const { price, listPrice } = mixedCase;
+function CaseAmount({ line: { mixedCase }, item }: { line: BasketCase; item: Api["QuotedItem"] }) {
   return (
     <p class="case-price">
-      {money(listPrice * quantity)}
-      <PerLitre price={listPrice} of={volumeOf(mixedCase)} />
-      {price < listPrice && (
-        <small>{savingTexts.afterSaving({ price: money(price * quantity) })}</small>
+      {money(item.amount)}
+      <PerLitre price={mixedCase.listPrice} of={volumeOf(mixedCase)} />
+      {item.afterSaving !== undefined && (
+        <small>{savingTexts.afterSaving({ price: money(item.afterSaving) })}</small>
       )}
     </p>
   );
 }
 
-function Line({ line, cases, reserved }: LineProps<BasketLine>) {
+function Line({ line, cases, item, reserved }: LineProps<BasketLine>) {
   const { wine, quantity } = line;
   const { data, problem } = useLoaded(
     apiPath("/api/products/{id}", { id: wine.id }),
@@ -161,7 +167,7 @@ function Line({ line, cases, reserved }: LineProps<BasketLine>) {
       </div>
       {!isSoldOut && (
         <span>
-          {money(wine.price * quantity)}
+          {money(item.amount)}
           <PerLitre price={wine.price} of={wine} />
         </span>
       )}

@@ -1,3 +1,4 @@
+import type { Order } from "../../common/api";
 import { useState } from "preact/hooks";
 import { messages } from "../../messages";
 import { orderTexts } from "../../messages/later";
@@ -11,6 +12,8 @@ import { basket, basketCases, type BasketLine } from "./basket";
 import { BasketLines } from "./BasketLines";
 import { basketOrder, isInCheckout, useBasketSettlement } from "./basketOrder";
 import { Checkout } from "./Checkout";
+import { useBasketContents } from "./useBasketContents";
+import { usePriceQuote } from "./usePriceQuote";
 
 const text = orderTexts.basket;
 
@@ -39,17 +42,22 @@ function OpenBasket({ lines }: { lines: BasketLine[] }) {
   const isClosed = holidays.use()?.closed;
   const [rejections, setRejections] = useState(0);
   // The new key after a rejection makes each line load its stock again.
-  const list = <BasketLines key={rejections} lines={lines} />;
   return isClosed ? (
     <>
-      {list}
+      <QuotedLines lines={lines} />
       <ClosedNotice />
     </>
   ) : (
     <Checkout basket={lines} onRejected={() => setRejections((count) => count + 1)}>
-      {list}
+      {(quote) => <BasketLines key={rejections} lines={lines} quote={quote} />}
     </Checkout>
   );
+}
+
+/** The lines of a basket that has no checkout. */
+function QuotedLines(props: { lines: BasketLine[]; order?: Order }) {
+  const { request, subtotal } = useBasketContents(props.lines);
+  return <BasketLines {...props} quote={usePriceQuote(request, subtotal).quote} />;
 }
 
 /** Leads to the basket's unpaid order, with which a second one would compete for stock and coupon. */
@@ -70,7 +78,7 @@ function OrderedBasket({ orderId, lines }: { orderId: string; lines: BasketLine[
           <CancelButton order={order} reload={reload} label={messages.status.cancel} />
         </div>
       </StatusPanel>
-      <BasketLines lines={lines} order={order} />
+      <QuotedLines lines={lines} order={order} />
     </div>
   );
 }

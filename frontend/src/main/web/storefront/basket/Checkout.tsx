@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { OrderLine, Order } from "../../common/api";
+import type { OrderLine, Order, PriceQuote } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { money } from "../../common/format";
 import { bottlesOf, numberOf } from "../../common/orderFacts";
@@ -12,7 +12,6 @@ import { titleOf } from "../../common/wineTexts";
 import { orderTexts } from "../../messages/later";
 import { RetryNotice } from "../account/useAuthRetry";
 import { BuyerRights } from "../BuyerRights";
-import { discountOf } from "../coupons";
 import { useBoxChoice } from "../order/Box";
 import { useMethodChoice } from "../order/useMethodChoice";
 import { PayBar } from "../PayBar";
@@ -24,11 +23,11 @@ import { reportStock } from "./BasketLines";
 import { LimitNotice } from "./LimitNotice";
 import { buy, interruptedPurchase, type Purchase } from "./purchase";
 import { Sum } from "./Sum";
+import { useBasketContents } from "./useBasketContents";
 import { useBillingChoice } from "./useBillingChoice";
 import { useBuyer } from "./useBuyer";
 import { useCheckoutStart } from "./useCheckoutStart";
 import { useGiftMessage } from "./useGiftMessage";
-import { usePricedBasket } from "./usePricedBasket";
 import { LINES_MAX } from "./usePriceQuote";
 
 const text = orderTexts.checkout;
@@ -37,8 +36,8 @@ type Props = {
   basket: BasketLine[];
   /** Is called when the saga has rejected an order, because the stock has probably changed. */
   onRejected: () => void;
-  /** The list of the wines. */
-  children: ComponentChildren;
+  /** Renders the list of the wines. */
+  children: (quote: PriceQuote | undefined) => ComponentChildren;
 };
 
 /**
@@ -47,7 +46,7 @@ type Props = {
  */
 export function Checkout({ basket, onRejected, children }: Props) {
   const { isBusy, problem, run } = useAction();
-  const { lines, subtotal, quote, prices, contents } = usePricedBasket(basket, isBusy);
+  const { lines, subtotal, request, contents } = useBasketContents(basket);
   const bottles = bottlesOf({ lines: lines.map(({ wine, quantity }) => ({ ...wine, quantity })) });
   const [rejected, setRejected] = useState<Order>();
   const start = useCheckoutStart();
@@ -76,11 +75,17 @@ export function Checkout({ basket, onRejected, children }: Props) {
   });
   // The customer may have lost sight of this order, and be about to place it again.
   const unpaid = start.saved?.unpaidOrderId;
-  const code = usePromoCode(prices, { email: buyer.email, hasUnpaidOrder: !!unpaid });
-  const { promo } = code;
+  const code = usePromoCode(
+    {
+      request: { ...request, deliveryCost, ...(vatPercent !== undefined && { vatPercent }) },
+      subtotal,
+    },
+    { email: buyer.email, hasUnpaidOrder: !!unpaid, isOrdering: isBusy },
+  );
+  const { promo, quote, totals } = code;
   const age = useAgeConfirmation(true, start.saved?.confirmedAge);
-  const discount = promo ? discountOf(promo, prices) : 0;
-  const total = subtotal - (quote?.saving ?? 0) - discount + deliveryCost;
+  // Without a quote, the server prices the order anyway, and `usePaymentPlan` stops at another total.
+  const total = totals?.total ?? subtotal + deliveryCost;
   // An order that costs nothing is paid at once, and only an unpaid one can be added to a box.
   const box = useBoxChoice(isDelivery && !!currentUser && total > 0);
 
@@ -100,7 +105,7 @@ export function Checkout({ basket, onRejected, children }: Props) {
   }, []);
 
   const order = () => {
-    if (!reportStock(basket)) return;
+    if (code.isPending || !reportStock(basket)) return;
     if (!buyer.reportValidity() || (form.current && !form.current.reportValidity())) return;
     if (!billing.reportValidity() || !code.reportValidity()) return;
     const confirmed = age.confirm();
@@ -133,7 +138,7 @@ export function Checkout({ basket, onRejected, children }: Props) {
     <>
       {/* The order is fixed at the click, so nothing may change its total until the response. */}
       <div class="stack wider" inert={isBusy}>
-        {children}
+        {children(quote)}
         {hasOnlyGoods && (
           <p class="notice" role="status">
             {text.wineRequired}
@@ -170,9 +175,10 @@ export function Checkout({ basket, onRejected, children }: Props) {
           <Sum
             subtotal={subtotal}
             quote={quote}
-            discount={discount}
+            discount={totals?.discount ?? 0}
             deliveryCost={deliveryCost}
             total={total}
+            vat={totals?.vat}
             vatPercent={vatPercent}
           />
           <div class="stack finish" hidden={buyer.isLoggingIn}>
@@ -188,7 +194,7 @@ export function Checkout({ basket, onRejected, children }: Props) {
             <PayBar
               label={text.orderAndPay({ amount: money(total) })}
               total={total}
-              isBusy={isBusy}
+              isBusy={isBusy || code.isPending}
               problem={problem}
               onClick={order}
             />

@@ -13,11 +13,12 @@ type Props = {
   discount: number;
   deliveryCost: number;
   total: number;
+  vat: number | undefined;
   /** Undefined while the rate of the destination is not known. */
   vatPercent: number | undefined;
 };
 
-export const Sum = ({ subtotal, quote, discount, deliveryCost, total, vatPercent }: Props) => (
+export const Sum = ({ subtotal, quote, discount, deliveryCost, total, vat, vatPercent }: Props) => (
   <>
     {quote?.next && (
       <p class="next-discount">
@@ -46,7 +47,7 @@ export const Sum = ({ subtotal, quote, discount, deliveryCost, total, vatPercent
         <dt>{text.total}</dt>
         <dd>{money(total)}</dd>
       </div>
-      {shop.priceNote && <IncludedVat total={total} percent={vatPercent} format={money} />}
+      {shop.priceNote && <IncludedVat vat={vat} percent={vatPercent} format={money} />}
     </dl>
   </>
 );

@@ -8,7 +8,7 @@ import { PriceNotes } from "../../common/Price";
 import type { Problem } from "../../common/session";
 import { titleOf } from "../../common/wineTexts";
 import { Quantity } from "../Quantity";
-import { useDeliveryCost } from "../useDeliveryCost";
+import { useTotal } from "../useTotal";
 import type { Choice, Offered } from "./choice";
 
 type Props<Item> = {
@@ -91,14 +91,15 @@ type BarProps = {
   choice: Choice;
   label: string;
   isBlocked: boolean;
+  isRelease?: boolean;
   problem: Problem | undefined;
   onClick: () => void;
 };
 
 /** The total of a choice and the button that sends it. They stay on the screen below the wines. */
-export function ChoiceBar({ choice, label, isBlocked, problem, onClick }: BarProps) {
-  const { bottles, total, minimum, shortfall, awaitsOthers } = choice;
-  const delivery = useDeliveryCost(total);
+export function ChoiceBar({ choice, label, isBlocked, isRelease, problem, onClick }: BarProps) {
+  const { bottles, lines, minimum, shortfall, awaitsOthers } = choice;
+  const { total, delivery } = useTotal(lines, isRelease ? "release" : "agreed");
   return (
     <div class="offer-bar">
       <Failure of={problem} />
@@ -107,7 +108,7 @@ export function ChoiceBar({ choice, label, isBlocked, problem, onClick }: BarPro
           {bottles > 0
             ? text.total({
                 bottles,
-                total: money(total + delivery.cost),
+                total: money(total),
                 hasDelivery: delivery.cost > 0,
               })
             : text.nothingChosen}

@@ -179,6 +179,7 @@ function Enter({ sale, opening, choice, entryState }: Props) {
         words={sale.hasWaitlist ? { ...text.ifFewer, rest: text.restAndWaitlist } : text.ifFewer}
       />
       <ChoiceBar
+        isRelease
         choice={choice}
         label={label()}
         isBlocked={isBlocked}

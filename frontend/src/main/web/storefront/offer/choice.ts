@@ -38,13 +38,14 @@ export function choiceOf(offered: Offered[], quantities: Quantities, minimumBott
     sum((it) => (unsold(it) + (it.taken ?? 0)) * it.wine.packSize),
   );
   const most = obtainable((it) => it.limit);
+  const lines = offered
+    .map((it) => ({ productId: it.wine.id, quantity: quantityOf(it), price: it.price }))
+    .filter((it) => it.quantity > 0);
   return {
     quantityOf,
-    items: offered
-      .map((it) => ({ productId: it.wine.id, quantity: quantityOf(it) }))
-      .filter((it) => it.quantity > 0),
+    items: lines.map(({ productId, quantity }) => ({ productId, quantity })),
     bottles: sum((it) => quantityOf(it) * it.wine.packSize),
-    total: sum((it) => quantityOf(it) * it.price),
+    lines,
     minimum,
     /** The bottles that the choice lacks to reach the minimum. */
     shortfall: Math.max(0, minimum - obtainable(quantityOf)),

@@ -4,7 +4,6 @@ import { announce } from "../../common/announce";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
 import { Failure } from "../../common/Failure";
 import { deadline, duration } from "../../common/format";
-import { promoDiscountOf } from "../../common/savings";
 import { bottlesOf } from "../../common/orderFacts";
 import type { Problem } from "../../common/session";
 import { canPayOffline } from "../../common/shop";
@@ -78,9 +77,7 @@ export function AwaitingPayment({
         {detailOf(order, !!isDeclined, isLate)({ due })}
         {seconds > USUAL_WINDOW && ` ${text.inWords({ left: duration(seconds) })}`}
       </p>
-      {order.promoCode && promoDiscountOf(order) === 0 && (
-        <p class="notice">{text.promoCodeLost}</p>
-      )}
+      {order.promoCode && order.otherDiscount === 0 && <p class="notice">{text.promoCodeLost}</p>}
       {!isDeclined && <Failure of={problem} />}
       {choices.isLoading ? (
         <progress aria-label={messages.fulfilment.label} />

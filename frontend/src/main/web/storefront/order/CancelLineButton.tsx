@@ -1,6 +1,6 @@
 import { orderTexts } from "../../messages/later";
 import type { OrderLine } from "../../common/api";
-import { singlesOf } from "../../common/orderItems";
+import { singlesOf } from "../../common/orderFacts";
 import { orderedTitleOf } from "../../common/wineTexts";
 import { cancel, isCancellable, outcomeOf, spareBottlesOf } from "./cancel";
 import { ReduceLineButton } from "./ReduceLineButton";

@@ -1,13 +1,13 @@
 import type { Order, Refund, TimelineEntry } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { money } from "../../common/format";
-import { promoDiscountOf } from "../../common/savings";
 import { useLoaded } from "../../common/useLoaded";
 import { fill, messages } from "../../messages";
 import { orderTexts } from "../../messages/later";
 import { StatusPanel } from "../StatusPanel";
 import { basket, basketCases } from "../basket/basket";
 import { mergedLines } from "../basket/cases";
+import { isOneWine } from "./refillBasket";
 
 /**
  * Shows what has become of the money of an ended order. It was never charged, was only authorised,
@@ -50,9 +50,9 @@ export function Ended({ order, entries, refunds }: Props) {
         {isPlain &&
           isAmountKnown &&
           fill(text.money[moneyOf(codes)], {
-            amount: money(onlyRefund?.amount ?? order.total - (order.keptForBox ?? 0)),
+            amount: money(onlyRefund?.amount ?? order.totalLessKeptForBox ?? order.total),
           })}{" "}
-        {promoDiscountOf(order) > 0 && text.promoCodeBack}
+        {order.otherDiscount > 0 && text.promoCodeBack}
       </p>
       {order.cancellationMessage && <p class="notice">{order.cancellationMessage}</p>}
       <div class="row">
@@ -61,16 +61,11 @@ export function Ended({ order, entries, refunds }: Props) {
             {orderTexts.basket.back}
           </a>
         )}
-        {!isInBasket &&
-          line &&
-          order.lines.length === 1 &&
-          !(order.cases ?? order.requestedCases) && (
-            <a class="button primary" href={`/products/${line.productId}`}>
-              {wine && wine.available > 0
-                ? text.orderAgain({ left: wine.available })
-                : text.showWine}
-            </a>
-          )}
+        {!isInBasket && line && isOneWine(order) && (
+          <a class="button primary" href={`/products/${line.productId}`}>
+            {wine && wine.available > 0 ? text.orderAgain({ left: wine.available }) : text.showWine}
+          </a>
+        )}
         <a class="button" href="/">
           {messages.status.otherWines}
         </a>

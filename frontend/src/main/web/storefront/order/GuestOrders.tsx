@@ -1,7 +1,6 @@
 import { placeIn } from "../../common/address";
 import type { Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
-import { boughtItemsOf, titledItems } from "../../common/orderItems";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
 import { day, money } from "../../common/format";
@@ -12,6 +11,7 @@ import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded, type Loaded } from "../../common/useLoaded";
 import { user } from "../../common/user";
+import { orderedTitleOf } from "../../common/wineTexts";
 import { loginTexts, orderTexts } from "../../messages/later";
 import { CorrectEmail } from "../account/Guest";
 import { LoginLinkForm } from "../account/LoginLink";
@@ -84,11 +84,7 @@ function Offer({ order, onDecided }: { order: Order; onDecided: () => Promise<vo
       <p>
         <strong>{name}</strong>, {day(order.placedAt)}, {money(order.total)}
       </p>
-      <p>
-        {titledItems(boughtItemsOf(order))
-          .map(({ title, quantity }) => `${title} × ${quantity}`)
-          .join(", ")}
-      </p>
+      <p>{order.items.map((item) => `${orderedTitleOf(item)} × ${item.quantity}`).join(", ")}</p>
       {fulfilment?.address && (
         <p class="soft">
           {fulfilment.address.recipient}, {placeIn(fulfilment.address)}

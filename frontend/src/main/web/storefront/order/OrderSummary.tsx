@@ -4,20 +4,18 @@ import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { delivery, offerTexts, orderTexts } from "../../messages/later";
 import { placeIn, recipientOf } from "../../common/address";
-import type { Order, Refund, Wine } from "../../common/api";
-import { type BoughtLine, isNothingKept, sumOf } from "../../common/bought";
+import type { Api, Order, OrderItem, Refund, Wine } from "../../common/api";
 import { ChangeAddress } from "../../common/ChangeAddress";
 import { amount, longDay, money, time } from "../../common/format";
 import { localized } from "../../common/language";
 import { Label } from "../../common/pictures";
-import { boughtItemsOf, type BoughtItems } from "../../common/orderItems";
-import { promoDiscountOf, Savings } from "../../common/savings";
+import { Savings } from "../../common/savings";
 import { shop } from "../../common/shop";
 import { useLoaded } from "../../common/useLoaded";
 import { IncludedVat } from "../IncludedVat";
 import { CancelCaseButton } from "./CancelCaseButton";
 import { CancelLineButton } from "./CancelLineButton";
-import { hasEnded } from "../../common/orderFacts";
+import { hasEnded, isNothingKept } from "../../common/orderFacts";
 import { Invoices } from "./Invoices";
 import { OrderReturns } from "./OrderReturns";
 import { OrderAgain } from "./OrderAgain";
@@ -27,6 +25,7 @@ import { orderedTitleOf, titleOf } from "../../common/wineTexts";
 import { InBox } from "./Box";
 import { ChangeFulfilment } from "./ChangeFulfilment";
 import { GiftMessage } from "../../common/GiftMessage";
+import { isOneWine } from "./refillBasket";
 
 /** @param wines those that need not be loaded */
 export function OrderSummary({
@@ -37,13 +36,18 @@ export function OrderSummary({
 }: OrderProps & { wines: Wine[]; refunds: Refund[] }) {
   const text = orderTexts.order;
   const canCancelLines = can(order.actions.cancelItems);
-  const { cases, singles } = boughtItemsOf(order);
+  const refunded = refunds.at(-1)?.runningTotal;
+  const cases = order.items.filter(({ caseId }) => caseId);
+  const singles = order.items.filter(({ caseId }) => !caseId);
   // The actions on a wine cover all its bottles. They are with its singles, or else its first case.
-  const linesWithActions = [...singles, ...cases.flatMap((it) => it.wines)];
-  const actionsOf = (line: BoughtLine) =>
-    line.kept &&
-    line === linesWithActions.find((it) => it.kept === line.kept) &&
-    canCancelLines && <CancelLineButton order={order} reload={reload} line={line.kept} />;
+  const keptWines = [...singles, ...cases.flatMap((it) => it.wines!)].filter(
+    ({ kept }) => kept > 0,
+  );
+  const actionsOf = (wine: (typeof keptWines)[number]) => {
+    const isSame = ({ productId }: { productId?: string }) => productId === wine.productId;
+    const line = wine === keptWines.find(isSame) && order.lines.find(isSame);
+    return line && canCancelLines && <CancelLineButton order={order} reload={reload} line={line} />;
+  };
   return (
     <aside class="stack" aria-label={text.summary}>
       <ul class="stack">
@@ -71,10 +75,10 @@ export function OrderSummary({
       {order.total > 0 && !isNothingKept(order) && (
         <dl class="sum">
           <Savings of={order.savings} format={amount} />
-          {promoDiscountOf(order) > 0 && (
+          {order.otherDiscount > 0 && (
             <div>
               <dt>{order.promoCode ? text.promoCode : text.discount}</dt>
-              <dd>−{amount(promoDiscountOf(order))}</dd>
+              <dd>−{amount(order.otherDiscount)}</dd>
             </div>
           )}
           {!!order.deliveryCost && (
@@ -87,11 +91,11 @@ export function OrderSummary({
             <dt>{refunds.length > 0 && !hasEnded(order) ? text.totalLeft : text.total}</dt>
             <dd>{money(order.total)}</dd>
           </div>
-          <IncludedVat total={order.total} percent={order.conditions?.vatPercent} format={amount} />
+          <IncludedVat vat={order.vat} percent={order.conditions?.vatPercent} format={amount} />
         </dl>
       )}
       {order.conditions?.export && !hasEnded(order) && <p class="soft">{delivery.export}</p>}
-      {refunds.length > 0 && <RefundSums refunds={refunds} />}
+      {refunded && <RefundSums of={refunded} />}
       {!!order.keptForBox && (
         <p class="notice">{delivery.box.kept({ amount: money(order.keptForBox) })}</p>
       )}
@@ -132,7 +136,7 @@ export function OrderSummary({
  */
 const canBeReordered = (order: Order) =>
   hasEnded(order)
-    ? order.lines.length > 1 || !!(order.cases ?? order.requestedCases)
+    ? order.items.length > 0 && !isOneWine(order)
     : ["SHIPPING", "DELIVERED", "COLLECTED"].includes(order.status) && order.lines.length > 0;
 
 /**
@@ -170,19 +174,18 @@ function Destination({ order }: { order: Order }) {
   );
 }
 
-function RefundSums({ refunds }: { refunds: Refund[] }) {
+function RefundSums({ of: refunded }: { of: Api["RefundTotal"] }) {
   const text = orderTexts.order;
-  const forDelivery = sumOf(refunds, "delivery");
   return (
     <dl class="sum">
       <div>
         <dt>{text.refundsInAll}</dt>
-        <dd>{money(sumOf(refunds, "amount"))}</dd>
+        <dd>{money(refunded.amount)}</dd>
       </div>
-      {forDelivery > 0 && (
+      {refunded.delivery > 0 && (
         <div class="soft">
           <dt>{text.deliveryRefunded}</dt>
-          <dd>{amount(forDelivery)}</dd>
+          <dd>{amount(refunded.delivery)}</dd>
         </div>
       )}
     </dl>
@@ -190,7 +193,7 @@ function RefundSums({ refunds }: { refunds: Refund[] }) {
 }
 
 type LineProps = {
-  line: BoughtItems["singles"][number];
+  line: OrderItem;
   wines: Wine[];
   children: ComponentChildren;
 };
@@ -198,7 +201,7 @@ type LineProps = {
 function Line({ line, wines, children }: LineProps) {
   const loadedWine = wines.find(({ id }) => id === line.productId);
   const wine =
-    useLoaded(loadedWine ? undefined : apiPath("/api/products/{id}", { id: line.productId }))
+    useLoaded(loadedWine ? undefined : apiPath("/api/products/{id}", { id: line.productId! }))
       .data ?? loadedWine;
   const pack = line.packSize ?? wine?.packSize;
   return (

@@ -1,13 +1,10 @@
 import { can } from "../../common/actions";
-import type { Order } from "../../common/api";
+import type { Api, Order, OrderItem } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
-import { boughtLinesOf } from "../../common/bought";
 import { useSecondsLeft } from "../../common/Countdown";
 import { day, duration } from "../../common/format";
-import { localized } from "../../common/language";
 import { useChanges } from "../../common/live";
 import { bottlesOf } from "../../common/orderFacts";
-import { boughtItemsOf } from "../../common/orderItems";
 import { OrderTotal } from "../../common/OrderTotal";
 import { Label } from "../../common/pictures";
 import { useLoaded } from "../../common/useLoaded";
@@ -54,18 +51,19 @@ export function OrdersPage() {
 }
 
 function Row({ order }: { order: Order }) {
-  const lines = boughtLinesOf(order);
+  const lines = order.items.flatMap(
+    (item): (OrderItem | Api["OrderItemWine"])[] => item.wines ?? [item],
+  );
   const refunded = bottlesOf({ lines: lines.map((it) => ({ ...it, quantity: it.refunded })) });
-  const { cases, singles } = boughtItemsOf(order);
-  const firstCase = cases[0];
-  const first = firstCase ? undefined : singles[0];
-  const { data: wine } = useLoaded(first && apiPath("/api/products/{id}", { id: first.productId }));
-  const wineTitle = wine ? titleOf(wine) : first && orderedTitleOf(first);
-  const more = cases.length + singles.length - 1;
+  const [first] = order.items;
+  const id = first?.productId;
+  const { data: wine } = useLoaded(id && apiPath("/api/products/{id}", { id }));
+  const title = wine ? titleOf(wine) : first && orderedTitleOf(first);
+  const more = order.items.length - 1;
   return (
     <li class="line">
-      {firstCase ? (
-        <OrderedCasePicture id={firstCase.caseId} />
+      {first?.caseId ? (
+        <OrderedCasePicture id={first.caseId} />
       ) : wine ? (
         <Label of={wine} />
       ) : (
@@ -73,7 +71,7 @@ function Row({ order }: { order: Order }) {
       )}
       <div>
         <a class="name" href={`/orders/${order.id}`}>
-          {firstCase ? localized(firstCase.name) : (wineTitle ?? orderTexts.withdrawal.allBack)}{" "}
+          {title ?? orderTexts.withdrawal.allBack}{" "}
           {more > 0 && orderTexts.orders.andMore({ count: more })}
         </a>
         <p class="soft">

@@ -2,46 +2,58 @@ import type { Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { getIfExists } from "../../common/getIfExists";
 import { localized } from "../../common/language";
-import { splitByCase } from "../../common/orderItems";
+import { isNothingKept } from "../../common/orderFacts";
 import { orderedTitleOf, titleOf } from "../../common/wineTexts";
 import { savingTexts } from "../../messages/later";
 import { addToBasket, basket, basketCases } from "../basket/basket";
-import { addCase, casesLeft, isCaseInStock, quantityOfCase, singlesLeft } from "../basket/cases";
+import {
+  addCase,
+  casesLeft,
+  isCaseInStock,
+  quantityOfCase,
+  mergedLines,
+  singlesLeft,
+} from "../basket/cases";
 
 // An item may have become a draft, which customers cannot read.
 const findWine = (id: string) => getIfExists(apiPath("/api/products/{id}", { id }));
 const findCase = (id: string) => getIfExists(apiPath("/api/mixed-cases/{id}", { id }));
 
-/** Returns the mixed cases and the singles of an order, each with what it is today. */
+/** Whether the order is for singles of one wine, and nothing else. */
+export const isOneWine = ({ items, requestedCases }: Order) =>
+  items.length === 1 && !items[0]!.caseId && !requestedCases;
+
+/**
+ * Returns the mixed cases and the singles of an order, each with what it is today. Refunded items
+ * are left out, unless there are no others.
+ */
 async function loadItems(order: Order) {
+  const items = order.items
+    .map((it) => ({ ...it, quantity: it.quantity - (isNothingKept(order) ? 0 : it.refunded) }))
+    .filter(({ quantity }) => quantity > 0);
+  const ordered: { caseId?: string; name?: string; quantity: number }[] =
+    order.requestedCases ?? items.filter(({ caseId }) => caseId);
   const cases = await Promise.all(
-    (order.cases ?? order.requestedCases ?? []).map(async ({ caseId, quantity }) => ({
-      caseId,
-      quantity,
-      mixedCase: await findCase(caseId),
-      ordered: order.cases?.find((it) => it.caseId === caseId),
-    })),
+    ordered.map(async (it) => {
+      const mixedCase = await findCase(it.caseId!);
+      const title = mixedCase ? localized(mixedCase.name) : orderedTitleOf(it);
+      return { mixedCase, title: title || savingTexts.mixedCase, quantity: it.quantity };
+    }),
   );
-  // An order that never got its stock does not know the names and the wines of its cases.
-  const described = cases.map(({ ordered, mixedCase, caseId, quantity }) => ({
-    caseId,
-    quantity,
-    price: 0,
-    name: mixedCase?.name ?? { en: savingTexts.mixedCase },
-    parts: (mixedCase?.parts ?? []).map((it) => ({
-      productId: it.product.id,
-      quantity: it.quantity,
-    })),
-    ...ordered,
-    mixedCase,
-  }));
+  // An order that never got its stock does not know the wines of its cases, and lists all as singles.
+  const requested = cases.flatMap(({ mixedCase, quantity }) =>
+    order.requestedCases && mixedCase ? [{ mixedCase, quantity }] : [],
+  );
+  const inCases = (id?: string) =>
+    mergedLines([], requested).find(({ wine }) => wine.id === id)?.quantity ?? 0;
   const singles = await Promise.all(
-    splitByCase({ lines: order.lines, cases: described }).singles.map(async (line) => ({
-      line,
-      wine: await findWine(line.productId),
-    })),
+    items
+      .filter(({ productId }) => productId)
+      .map((it) => ({ ...it, quantity: it.quantity - inCases(it.productId) }))
+      .filter(({ quantity }) => quantity > 0)
+      .map(async (line) => ({ line, wine: await findWine(line.productId!) })),
   );
-  return { cases: described, singles };
+  return { cases, singles };
 }
 
 /**
@@ -53,7 +65,7 @@ async function loadItems(order: Order) {
 export async function refillBasket(order: Order) {
   const { cases, singles } = await loadItems(order);
   const results: { title: string; quantity: number; inStock: number }[] = [];
-  for (const { mixedCase, name, quantity } of cases) {
+  for (const { mixedCase, title, quantity } of cases) {
     let inStock = 0;
     if (mixedCase && isCaseInStock({ mixedCase, quantity })) {
       const line = { mixedCase, quantity };
@@ -61,7 +73,7 @@ export async function refillBasket(order: Order) {
       inStock = Math.min(quantity, casesLeft(line, [...others, line]));
       if (inStock > 0) addCase(mixedCase, Math.max(0, inStock - quantityOfCase(mixedCase)));
     }
-    results.push({ title: localized(name), quantity, inStock });
+    results.push({ title, quantity, inStock });
   }
   for (const { line, wine } of singles) {
     const { quantity } = line;

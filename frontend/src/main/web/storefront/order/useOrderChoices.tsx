@@ -22,12 +22,15 @@ export function useOrderChoices(order: Order) {
   const needsMethods = canPayOffline && !order.offlinePayment;
   const { checkout, problem, isLoading } = useCheckout(order.id, isOpen || needsMethods);
   const saved = checkout?.saved;
-  const { deliveryCost, fields, isDelivery } = useFulfilmentChoice(form, order, isOpen, {
+  const { fields, isDelivery, quote } = useFulfilmentChoice(form, order, isOpen, {
     ...checkout,
     isSavedUnknown: !saved,
   });
   const billing = useBillingChoice();
   const age = useAgeConfirmation(!order.confirmedAge, saved?.confirmedAge);
+  const totalWithChoice = isDelivery
+    ? (quote?.total ?? order.totalWith?.delivery)
+    : order.totalWith?.pickup;
   return {
     isLoading,
     problem,
@@ -39,7 +42,7 @@ export function useOrderChoices(order: Order) {
       </>
     ),
     ageField: age.field,
-    total: fields ? order.total - (order.deliveryCost ?? 0) + deliveryCost : order.total,
+    total: (fields ? totalWithChoice : undefined) ?? order.total,
     isDelivery: isDelivery || !!order.fulfilment?.address,
     method: paymentPlanOf(order.id)?.method ?? saved?.method,
     /** Passes the choices to `send`, or points to the first invalid field. */

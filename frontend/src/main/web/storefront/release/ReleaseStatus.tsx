@@ -15,7 +15,7 @@ import { laterPart } from "../laterPart";
 import { InProgress } from "../order/InProgress";
 import { mayHaveEntry } from "../ownEntries";
 import { StatusPanel } from "../StatusPanel";
-import { useDeliveryCost } from "../useDeliveryCost";
+import { useTotal } from "../useTotal";
 import { Cancelled, Checklist, LotteryRules } from "./parts";
 import { RemindMe } from "./RemindMe";
 import { useEntry } from "./useEntry";
@@ -60,9 +60,12 @@ function Status({
   const choice = isLoggedIn() && chosen.limit > 1 && <Choice {...chosen} pack={wine.packSize} />;
   const opensAt = openingOf(sale);
   const secondsLeft = useSecondsLeft(opensAt);
-  const price = (sale.price ?? wine.price) * quantity;
-  const delivery = useDeliveryCost(price);
-  const total = price + delivery.cost;
+  const isBeyondTotals = !!sale.totals && quantity > sale.totals.length;
+  const { delivery, total: quoted } = useTotal(
+    [{ productId: wine.id, quantity, price: sale.price ?? wine.price }],
+    isBeyondTotals ? "agreed" : "release",
+  );
+  const total = sale.totals?.[quantity - 1] ?? quoted;
   const text = messages.release;
   // An entry is often rejected as sold out before the release's new status arrives. The page then
   // treats the release as sold out until the next status arrives.

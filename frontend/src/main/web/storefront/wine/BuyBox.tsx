@@ -6,8 +6,8 @@ import { money } from "../../common/format";
 import { useLoaded } from "../../common/useLoaded";
 import { addToBasket } from "../basket/basket";
 import { Quantity } from "../Quantity";
-import { useDeliveryCost } from "../useDeliveryCost";
 import { useLaterPages } from "../useLaterPages";
+import { useTotal } from "../useTotal";
 
 const text = messages.wine;
 
@@ -53,20 +53,24 @@ export function BuyBox({ wine }: { wine: Wine }) {
         )}
       </div>
       <div role="status">{isAdded && <div class="notice success">{text.added}</div>}</div>
-      <DeliveryCost subtotal={wine.price * possible} />
+      <DeliveryCost wine={wine} quantity={possible} />
       {discounts && typeof later === "object" && <later.WineDiscounts of={discounts} wine={wine} />}
     </section>
   );
 }
 
 /** A cost that no order can avoid has to be shown together with the first price. */
-function DeliveryCost({ subtotal }: { subtotal: number }) {
-  const { cost, note, freeFrom } = useDeliveryCost(subtotal);
+function DeliveryCost({ wine, quantity }: { wine: Wine; quantity: number }) {
+  const { total, delivery } = useTotal(
+    [{ productId: wine.id, quantity, price: wine.price }],
+    "list",
+  );
+  const { cost, note, freeFrom } = delivery;
   if (!cost && !note) return null;
   return (
     <p class="soft">
       <small>
-        {text.withDelivery({ total: money(subtotal + cost) })}{" "}
+        {text.withDelivery({ total: money(total) })}{" "}
         {note || (freeFrom && text.freeDelivery({ amount: money(freeFrom) }))}
       </small>
     </p>

@@ -12,11 +12,11 @@ import { withElement } from "../../common/withElement";
 import { messages } from "../../messages";
 import { soldOutTexts } from "../../messages/later";
 import { BuyerRights } from "../BuyerRights";
-import { covers, pricesOf } from "../coupons";
 import { placeOrder } from "../order/placeOrder";
 import { Quantity } from "../Quantity";
 import { useAgeConfirmation } from "../useAgeConfirmation";
 import { usePromoCode } from "../usePromoCode";
+import { placeholderOf } from "../useTotal";
 
 /** Lets the customer place a backorder for a sold-out wine, or ask for a restock notice. */
 export function SoldOutBox({ wine }: { wine: Wine }) {
@@ -29,9 +29,13 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
   const [chosen, setIntent] = useState<"BACKORDER" | "NOTIFY">("BACKORDER");
   const intent = canBackorder ? chosen : "NOTIFY";
   const [quantity, setQuantity] = useState(1);
-  const prices = pricesOf([{ wine, quantity }]);
-  const { promo, field, reportValidity } = usePromoCode(prices);
-  const age = useAgeConfirmation(covers(promo, prices));
+  const line = { productId: wine.id, quantity };
+  const { promo, field, totals, isPending, reportValidity } = usePromoCode({
+    isOnlyForCodes: true,
+    request: { lines: [{ ...line, unitPrice: wine.price }] },
+    subtotal: placeholderOf([{ price: wine.price, quantity }]),
+  });
+  const age = useAgeConfirmation(totals?.total === 0);
   const { isBusy, problem, run } = useAction();
   const text = soldOutTexts;
 
@@ -41,11 +45,11 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
   if (ownOrder) return <Backordered order={ownOrder} />;
 
   const backorder = () => {
-    const confirmed = reportValidity() && age.confirm();
+    const confirmed = !isPending && reportValidity() && age.confirm();
     if (!confirmed) return;
     return run(async () => {
       const { id } = await placeOrder({
-        lines: [{ productId: wine.id, quantity, expectedPrice: wine.price }],
+        lines: [{ ...line, expectedPrice: wine.price }],
         whenOutOfStock: "BACKORDER",
         ...confirmed,
         ...(promo && { promoCode: promo.code }),
@@ -82,7 +86,12 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
         <Failure of={problem} />
         <div class="row">
           {canBackorder && (
-            <button class="button" type="button" aria-disabled={isBusy} onClick={backorder}>
+            <button
+              class="button"
+              type="button"
+              aria-disabled={isBusy || isPending}
+              onClick={backorder}
+            >
               {text.backorderInstead}
             </button>
           )}
@@ -139,7 +148,10 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
         </>
       )}
       <Failure of={problem} />
-      <button class="button primary large" aria-disabled={isBusy}>
+      <button
+        class="button primary large"
+        aria-disabled={isBusy || (intent === "BACKORDER" && isPending)}
+      >
         {intent === "BACKORDER" ? text.backorderButton : text.notify}
       </button>
       {intent === "BACKORDER" && <BuyerRights />}

@@ -34,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -164,14 +165,15 @@ class DiscountsIT {
     }
 
     @Test
-    void a_quote_names_its_savings_and_the_singles_missing_for_the_next_discount() {
+    void a_quote_names_its_savings_and_the_bottles_missing_for_the_next_discount() {
         addRule(Map.of());
+        var trio = addCase();
         var query =
                 Map.of(
                         "lines",
-                        List.of(line(red, 12), line(white, 1)),
+                        List.of(line(red, 9), line(white, 1)),
                         "cases",
-                        List.of(Map.of("caseId", addCase(), "quantity", 1)));
+                        List.of(Map.of("caseId", trio, "quantity", 1)));
 
         var quote = send(POST, QUOTES, null, query, 200);
 
@@ -180,13 +182,16 @@ class DiscountsIT {
                         JsonMapper.shared()
                                 .readTree(
                                         """
-                                        {"subtotal": 14000, "saving": 400,
+                                        {"subtotal": 11000, "saving": 400,
                                          "savings": [{"name": {"en": "Trio"}, "amount": 400}],
-                                         "lines": [{"productId": "%s", "amount": 11800, "fullPrice": false},
+                                         "total": 10600, "vat": 0, "promoCodes": [],
+                                         "items": [{"id": "%s", "amount": 4000, "afterSaving": 3600},
+                                                   {"id": "%s", "amount": 7000}],
+                                         "lines": [{"productId": "%s", "amount": 8800, "fullPrice": false},
                                                    {"productId": "%s", "amount": 1800, "fullPrice": false}],
                                          "next": {"name": {"en": "Any twelve"}, "percent": 10, "bottles": 2}}
                                         """
-                                                .formatted(red, white)));
+                                                .formatted(trio, red, red, white)));
         assertThat(
                         invalidFields(
                                 QUOTES,
@@ -194,6 +199,113 @@ class DiscountsIT {
                                         "lines",
                                         List.of(line(new ProductId(UUID.randomUUID()), 1)))))
                 .containsOnly("lines[0].productId");
+    }
+
+    @Test
+    void a_quote_has_the_total_and_the_vat_with_each_promo_code() {
+        addRule(Map.of("minimumBottles", 2, "wines", selection(red)));
+        var codes =
+                List.of(
+                        code("WHITE", Map.of("wines", selection(white))),
+                        code("ALL", Map.of()),
+                        code("CAPPED", Map.of("percent", 100, "max", 150)),
+                        code("HIGH", Map.of("minimumSubtotal", 4_001)),
+                        code("FULL", Map.of("wines", selection(red), "fullPriceOnly", true)),
+                        code(
+                                "OTHER",
+                                Map.of("wines", selection(new ProductId(UUID.randomUUID())))));
+        var query =
+                Map.of(
+                        "lines",
+                        List.of(line(red, 2), line(white, 1)),
+                        "promoCodes",
+                        codes,
+                        "deliveryCost",
+                        690,
+                        "vatPercent",
+                        8.1);
+
+        var quote = send(POST, QUOTES, null, query, 200);
+
+        assertThat(quote.get("total").asLong()).isEqualTo(4_490);
+        assertThat(quote.get("vat").asLong()).isEqualTo(336);
+        assertThat(
+                        quote.get("promoCodes")
+                                .valueStream()
+                                .map(it ->
+                                        it.valueStream()
+                                                .map(JsonNode::asString)
+                                                .collect(Collectors.joining(" "))))
+                .containsExactly(
+                        "ALL 380 4110 308",
+                        "WHITE 200 4290 321",
+                        "CAPPED 150 4340 325",
+                        "HIGH BELOW_MINIMUM 0 4490 336",
+                        "FULL FULL_PRICE_ONLY 0 4490 336",
+                        "OTHER NO_ELIGIBLE_WINE 0 4490 336");
+    }
+
+    @Test
+    void a_quote_waives_a_remainder_that_is_too_small_to_charge() {
+        var codes = List.of(code("ALMOST", Map.of("percent", 100, "max", 950)));
+
+        var quote =
+                send(
+                        POST,
+                        QUOTES,
+                        null,
+                        Map.of("lines", List.of(line(red, 1)), "promoCodes", codes),
+                        200);
+
+        assertThat(quote.at("/promoCodes/0/total").asLong()).isZero();
+    }
+
+    @Test
+    void a_quote_at_an_agreed_price_has_no_automatic_discount() {
+        addRule(Map.of());
+        var lines = List.of(Map.of("productId", red, "quantity", 12, "unitPrice", 800));
+
+        assertThat(send(POST, QUOTES, null, Map.of("lines", lines), 200).get("total").asLong())
+                .isEqualTo(9_600);
+    }
+
+    @Test
+    void a_quote_rejects_impossible_terms() {
+        var query =
+                Map.of(
+                        "lines",
+                        List.of(line(red, 1)),
+                        "promoCodes",
+                        List.of(code("MORE", Map.of("percent", 101))),
+                        "deliveryCost",
+                        -1,
+                        "vatPercent",
+                        -100);
+
+        assertThat(invalidFields(QUOTES, query))
+                .containsOnly("promoCodes[0].percent", "deliveryCost", "vatPercent");
+    }
+
+    private static Map<String, Object> selection(ProductId... ids) {
+        return Map.of("types", List.of(), "productIds", List.of(ids));
+    }
+
+    private static Map<String, Object> code(String code, Map<String, Object> special) {
+        Map<String, Object> terms =
+                new HashMap<>(
+                        Map.of(
+                                "code",
+                                code,
+                                "minimumSubtotal",
+                                0,
+                                "percent",
+                                10,
+                                "wines",
+                                selection(),
+                                "fullPriceOnly",
+                                false));
+        terms.putAll(special);
+        return terms;
     }
 
     @Test

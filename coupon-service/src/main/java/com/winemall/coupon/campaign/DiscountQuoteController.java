@@ -2,6 +2,7 @@ package com.winemall.coupon.campaign;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.pricing.PromoCode;
+import com.winemall.contracts.pricing.PromoCodeTerms;
 import com.winemall.contracts.pricing.WineSelection;
 import com.winemall.coupon.CouponApiProblem;
 import com.winemall.coupon.code.CodeAttemptLimiter;
@@ -98,7 +99,8 @@ class DiscountQuoteController {
                 terms.discount(),
                 eligible.wines(),
                 eligible.fullPriceOnly() ? Boolean.TRUE : null,
-                terms.minimumSubtotal());
+                terms.minimumSubtotal(),
+                terms.discount().on(eligible));
     }
 
     private @Nullable Problem problem(DiscountCodeUsage usage, @Nullable String mailboxHash) {
@@ -131,10 +133,12 @@ class DiscountQuoteController {
     ///   automatically or in a mixed case; otherwise absent
     /// @param minimumSubtotal the minimum order subtotal at list prices, in minor units of the
     ///   shop's currency
+    /// @param terms what a price quote needs to know about the code
     record DiscountQuote(
             String code,
             Discount discount,
             @Nullable WineSelection wines,
             @Nullable Boolean fullPriceOnly,
-            long minimumSubtotal) {}
+            long minimumSubtotal,
+            PromoCodeTerms terms) {}
 }

@@ -4,6 +4,7 @@ import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.reply.CouponReply;
 import com.winemall.coupon.code.CodeAttemptLimiter;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
@@ -32,8 +33,7 @@ public class CouponCommandHandler {
     /// @return a reply for each command, in their order
     public List<CouponReply> handle(List<? extends CouponCommand> commands) {
         var now = clock.instant();
-        var batch = redemptions.load(commands, now);
-        batch.limitAttempts(attempts.remainingAttempts(batch.customersWithUnownedCodes(commands)));
+        var batch = batchOf(commands, now);
         List<CouponReply> replies = new ArrayList<>(commands.size());
         for (var command : commands) {
             var reply = batch.handle(command);
@@ -47,5 +47,16 @@ public class CouponCommandHandler {
         redemptions.store(batch.changed(), now);
         attempts.recordFailures(batch.failedAttempts());
         return replies;
+    }
+
+    /// Returns the reply that [#handle] would give, and stores neither it nor a failed attempt.
+    public CouponReply dryRun(CouponCommand command) {
+        return batchOf(List.of(command), clock.instant()).handle(command);
+    }
+
+    private RedemptionBatch batchOf(List<? extends CouponCommand> commands, Instant now) {
+        var batch = redemptions.load(commands, now);
+        batch.limitAttempts(attempts.remainingAttempts(batch.customersWithUnownedCodes(commands)));
+        return batch;
     }
 }

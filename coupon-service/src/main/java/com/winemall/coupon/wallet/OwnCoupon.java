@@ -3,6 +3,7 @@ package com.winemall.coupon.wallet;
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.pricing.PromoCode;
+import com.winemall.contracts.pricing.PromoCodeTerms;
 import com.winemall.coupon.campaign.Discount;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param usedByOrder the ID of the order that uses the coupon, if any
 /// @param validFrom the start of the validity period; absent if valid immediately
 /// @param validUntil the end of the validity period
+/// @param terms what a price quote needs to know about the coupon
 record OwnCoupon(
         PromoCode code,
         CampaignId campaignId,
@@ -25,4 +27,5 @@ record OwnCoupon(
         boolean used,
         @Nullable OrderId usedByOrder,
         @Nullable Instant validFrom,
-        Instant validUntil) {}
+        Instant validUntil,
+        PromoCodeTerms terms) {}

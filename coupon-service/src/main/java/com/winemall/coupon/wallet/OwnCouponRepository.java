@@ -4,6 +4,7 @@ import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.coupon.campaign.CouponTerms;
+import com.winemall.coupon.campaign.EligibleLines;
 import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.PageOf;
@@ -72,7 +73,8 @@ class OwnCouponRepository {
                     orderId != null,
                     orderId,
                     terms.validity().from(),
-                    terms.validity().until());
+                    terms.validity().until(),
+                    terms.discount().on(EligibleLines.ALL));
         }
     }
 }

@@ -589,7 +589,8 @@ class ClaimIT {
                         """
                         {"code":"%s","campaignId":"%s",\
                         "discount":{"type":"PERCENT","value":10,"max":500},\
-                        "minimumSubtotal":2000,"used":false,"validUntil":"%s"}\
+                        "minimumSubtotal":2000,"used":false,"validUntil":"%s",\
+                        "terms":{"percent":10,"max":500,"wines":{"types":[],"productIds":[]},"fullPriceOnly":false}}\
                         """
                                 .formatted(
                                         firstCode,

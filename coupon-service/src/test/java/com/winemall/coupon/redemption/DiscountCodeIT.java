@@ -84,7 +84,8 @@ class DiscountCodeIT {
         assertThat(quote(mall.api().as(anna), input).body())
                 .hasToString(
                         """
-                        {"code":"%s","discount":{"type":"PERCENT","value":10},"minimumSubtotal":5000}\
+                        {"code":"%s","discount":{"type":"PERCENT","value":10},"minimumSubtotal":5000,\
+                        "terms":{"percent":10,"wines":{"types":[],"productIds":[]},"fullPriceOnly":false}}\
                         """
                                 .formatted(code));
         assertRejected(order(anna, code, 4_999), PromoCodeProblem.BELOW_MINIMUM);

@@ -249,6 +249,10 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
         /// @param export true if the purchase is exported, and so includes none; else absent
         public record Vat(BigDecimal percent, Amount amount, @Nullable Boolean export) {}
 
+        /// @param text what the customer wrote; null if the email must not show it
+        @JsonInclude(NON_NULL)
+        public record GiftMessage(@Personal @Nullable String text) {}
+
         /// @param deliveryCost the delivery cost; absent if none was charged
         /// @param storeName the pick-up location; null if the order is shipped or staff decide
         /// @param toAddress whether it is sent to the address in the order
@@ -272,7 +276,8 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
                 int withdrawalDays,
                 @Nullable Vat vat,
                 @Nullable List<Discounted.Saving> savings,
-                @Nullable PromoCode promoCode)
+                @Nullable PromoCode promoCode,
+                @Nullable GiftMessage giftMessage)
                 implements Discounted {
 
             public Contract {

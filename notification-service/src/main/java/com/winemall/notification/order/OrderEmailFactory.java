@@ -28,6 +28,10 @@ final class OrderEmailFactory {
     private static final Pattern LINK =
             Pattern.compile("[:@]|[\\p{L}\\p{N}]\\p{Cf}*[.。]\\p{Cf}*[\\p{L}\\p{N}]");
 
+    /// Unlike [#LINK], this does not match smileys, dates and times.
+    private static final Pattern LINK_IN_PROSE =
+            Pattern.compile("[\\p{L}\\p{N}]\\p{Cf}*[.。:@]\\p{Cf}*[\\p{L}/]|\\d(\\.\\d{1,3}){3}");
+
     private OrderEmailFactory() {}
 
     /// @return null if there is no email about this event
@@ -195,6 +199,17 @@ final class OrderEmailFactory {
                 : address;
     }
 
+    /// Like an address, a gift message is left out if it could become a link.
+    private static OrderEmail.OrderPaid.@Nullable GiftMessage giftMessageOf(Purchase purchase) {
+        var text = purchase.giftMessage();
+        if (text == null) {
+            return null;
+        }
+        boolean hasLink =
+                LINK_IN_PROSE.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC)).find();
+        return new OrderEmail.OrderPaid.GiftMessage(hasLink ? null : text);
+    }
+
     static EmailContent reminderOf(OrderEvent.OrderReady ready) {
         return ready(ready, true);
     }
@@ -223,8 +238,7 @@ final class OrderEmailFactory {
     }
 
     static OrderReminderRepository.Revision revisionOf(OrderEvent.PaymentRequestRevised request) {
-        long subtotal =
-                request.lines().stream().mapToLong(it -> it.unitPrice() * it.quantity()).sum();
+        long subtotal = request.lines().stream().mapToLong(PricedLine::amount).sum();
         return new OrderReminderRepository.Revision(
                 request.orderId(),
                 request.version(),
@@ -306,7 +320,8 @@ final class OrderEmailFactory {
                         : new OrderEmail.OrderPaid.Vat(
                                 vat.percent(), new Amount(vat.amount()), vat.export()),
                 savings(purchase.savings()),
-                purchase.promoCode());
+                purchase.promoCode(),
+                giftMessageOf(purchase));
     }
 
     static @Nullable List<Discounted.Saving> savings(@Nullable List<NamedSaving> savings) {
@@ -322,8 +337,18 @@ final class OrderEmailFactory {
     }
 
     private static Line line(PricedLine line) {
+        var contents = line.contents();
         return new Line(
-                line.title(), new Amount(line.unitPrice()), line.quantity(), line.packSize());
+                line.title(),
+                new Amount(line.unitPrice()),
+                line.quantity(),
+                line.packSize(),
+                contents == null
+                        ? null
+                        : contents.stream()
+                                .map(it -> new Line.CaseWine(it.title(), it.quantity()))
+                                .toList(),
+                line.caseName());
     }
 
     private static @Nullable List<Line> linesIfAny(@Nullable List<PricedLine> lines) {

@@ -181,6 +181,7 @@ class ContractFileClientIT {
                         7,
                         null,
                         null,
+                        null,
                         null);
         var paid =
                 new OrderEmail.OrderPaid(

@@ -79,6 +79,7 @@ class EmailRetentionIT {
                         7,
                         null,
                         null,
+                        null,
                         null);
         database.write(
                 Stream.of(new OrderEmail.OrderPaid(order, 1, new Amount(1), in(0), contract))

@@ -295,6 +295,7 @@ class InvoiceEmailsIT {
                         7,
                         null,
                         null,
+                        null,
                         null);
         var paid = new OrderEmail.OrderPaid(order, 1, new Amount(90_000), now, contract);
         queue(order.toString(), paid);

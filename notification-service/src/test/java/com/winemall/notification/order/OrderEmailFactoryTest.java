@@ -71,6 +71,27 @@ class OrderEmailFactoryTest {
                 .isEqualTo(isNamed ? address : null);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "'Dear Anna: all the best for 12.05.2027, 18:00 :)', true",
+        "win at evil.example, false",
+        "https://10.0.0.1, false"
+    })
+    void the_contract_has_the_gift_message_unless_it_could_become_a_link(
+            String message, boolean isShown) {
+        var purchase =
+                new Purchase(
+                        List.of(), 0, null, null, null, true, null, null, null, 7, null, null, null,
+                        message);
+
+        var email =
+                OrderEmailFactory.emailOf(
+                        new OrderEvent.OrderPaid(order, 5, customer, 1, 1, NOW, purchase));
+
+        assertThat(((OrderEmail.OrderPaid) email.content()).contract().giftMessage())
+                .isEqualTo(new OrderEmail.OrderPaid.GiftMessage(isShown ? message : null));
+    }
+
     @Test
     void a_replacement_without_stock_is_not_called_an_order_that_could_not_be_filled() {
         var canceled =
@@ -226,6 +247,7 @@ class OrderEmailFactoryTest {
                         null,
                         null,
                         7,
+                        null,
                         null,
                         null,
                         null);

@@ -194,6 +194,7 @@ class BulkEmailsIT {
                         7,
                         null,
                         null,
+                        null,
                         null);
         var paid =
                 new OrderEmail.OrderPaid(

@@ -657,6 +657,7 @@ class MustacheEmailRendererTest {
                                 7,
                                 null,
                                 null,
+                                null,
                                 null));
         var refunded = SomeEmails.refunded(170_000, null, null);
         var shipped =
@@ -743,12 +744,54 @@ class MustacheEmailRendererTest {
                         7,
                         new OrderEmail.OrderPaid.Vat(BigDecimal.ZERO, new Amount(0), true),
                         null,
+                        null,
                         null);
         var paid = new OrderEmail.OrderPaid(ORDER, 14, PAYMENT_REQUEST.total(), DUE, contract);
 
         assertThat(write(paid, JANE).text())
                 .contains("Export without VAT: ₩0", "may charge import duties")
                 .doesNotContain("VAT included");
+    }
+
+    @Test
+    void the_contract_lists_the_wines_of_a_case_and_has_the_gift_message_as_text() {
+        var trio = LocalizedText.of("Trio");
+        var barolo = LocalizedText.of("Barolo");
+        var wines =
+                List.of(
+                        new Line.CaseWine(barolo, 2),
+                        new Line.CaseWine(LocalizedText.of("Rioja"), 1));
+        var lines =
+                List.of(
+                        new Line(trio, new Amount(83_000), 1, 3, wines, null),
+                        new Line(barolo, new Amount(30_000), 1, null, null, trio));
+        var gift = new OrderEmail.OrderPaid.GiftMessage("<b>Cheers</b> & {{shop}}");
+        var contract =
+                new OrderEmail.OrderPaid.Contract(
+                        lines,
+                        new Amount(0),
+                        null,
+                        null,
+                        null,
+                        true,
+                        null,
+                        null,
+                        null,
+                        7,
+                        null,
+                        null,
+                        null,
+                        gift);
+
+        var email =
+                write(new OrderEmail.OrderPaid(ORDER, 4, new Amount(113_000), DUE, contract), JANE);
+
+        assertThat(email.text())
+                .contains(
+                        "- Trio (2 × Barolo; 1 × Rioja), ₩83,000 x 1",
+                        "- Barolo (Trio), ₩30,000 x 1")
+                .containsSubsequence("Gift message", "<b>Cheers</b> & {{shop}}");
+        assertThat(email.html()).contains("&lt;b&gt;Cheers&lt;/b&gt; &amp;");
     }
 
     @Test
@@ -769,6 +812,7 @@ class MustacheEmailRendererTest {
                         7,
                         new OrderEmail.OrderPaid.Vat(
                                 new BigDecimal("5.50"), new Amount(149_204), null),
+                        null,
                         null,
                         null);
         var paid = new OrderEmail.OrderPaid(ORDER, 14, PAYMENT_REQUEST.total(), DUE, contract);
@@ -843,7 +887,8 @@ class MustacheEmailRendererTest {
                                         7,
                                         null,
                                         savings,
-                                        code));
+                                        code,
+                                        null));
 
         var rows = "Tour of Italy: -₩30,000\nAny twelve: -₩50,000\n";
         assertThat(write(request, JANE).text())
@@ -881,6 +926,7 @@ class MustacheEmailRendererTest {
                         "1 Sejong-daero, Seoul 04524",
                         null,
                         7,
+                        null,
                         null,
                         null,
                         null);
@@ -1386,6 +1432,7 @@ class MustacheEmailRendererTest {
                         null,
                         ORDER,
                         7,
+                        null,
                         null,
                         null,
                         null);

@@ -34,6 +34,7 @@ import com.winemall.contracts.order.OrderEvent.RefundFailed;
 import com.winemall.contracts.order.OrderEvent.ShipmentUndone;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
+import com.winemall.contracts.pricing.PromoCodeTerms;
 import com.winemall.contracts.reply.CouponReply.CouponChecked;
 import com.winemall.contracts.reply.CouponReply.CouponRedeemed;
 import com.winemall.contracts.reply.CouponReply.CouponRejected;
@@ -228,14 +229,15 @@ public final class Decider {
         return transition.changed();
     }
 
-    /// Returns the coupon's discount, or the whole subtotal if the remainder would be below the
-    /// payment provider's minimum charge. The delivery cost is never waived.
+    /// Returns the whole discount of an order with a coupon, including its savings.
     private long discount(Saga saga, long couponDiscount) {
-        long discount = Objects.requireNonNull(saga.reservation()).saving() + couponDiscount;
-        long remainder = saga.subtotal() - discount + saga.deliveryCost();
-        return remainder < charges.chargeMin()
-                ? saga.subtotal()
-                : Math.min(discount, saga.subtotal());
+        long saving = Objects.requireNonNull(saga.reservation()).saving();
+        return saving
+                + PromoCodeTerms.withSmallRemainder(
+                        couponDiscount,
+                        saga.subtotal() - saving,
+                        saga.deliveryCost(),
+                        charges.chargeMin());
     }
 
     private static Decision onEvent(Saga saga, Transition transition, OrderEvent event) {

@@ -118,18 +118,7 @@ public final class PlaceOrderSaga {
 
     private static List<DiscountableLine> discountableLines(Saga saga) {
         var reservation = Objects.requireNonNull(saga.reservation());
-        var terms = reservation.terms();
-        var savings = terms.savingsByWine(reservation.lines());
-        return reservation.lines().stream()
-                .map(line -> {
-                    long saving = savings.getOrDefault(line.productId(), 0L);
-                    return new DiscountableLine(
-                            line.productId(),
-                            terms.typeOf(line.productId()),
-                            line.unitPrice() * line.quantity() - saving,
-                            terms.isFullPrice(line.productId(), saving));
-                })
-                .toList();
+        return DiscountableLine.allOf(reservation.lines(), reservation.terms());
     }
 
     private static ReturnCoupon returnCoupon(Saga saga, CommandId id) {

@@ -16,7 +16,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -185,11 +184,6 @@ public record InvoicedOrder(
             var predecessor = isMain ? null : earlier;
             var language =
                     predecessor == null ? order.language() : predecessor.content().language();
-            // Some bottles of an order may well be singles, although they would fill a case.
-            var cases =
-                    IssuedDocument.chargesAll(reason)
-                            ? order.priceTerms().completeCasesIn(unitsIn(lines, sign))
-                            : List.<PriceTerms.MixedCase>of();
             var content =
                     new Invoice(
                             kind,
@@ -207,9 +201,7 @@ public record InvoicedOrder(
                             order.delivery(),
                             booking.orderId().number(),
                             new Invoice.Payment(booking.method(), dayOfMoney(reason, booking)),
-                            withoutRoundingLines(lines).stream()
-                                    .map(it -> line(it, sign, cases, language))
-                                    .toList(),
+                            printed(reason, booking, lines, sign, language),
                             Invoice.Tax.of(
                                     booking.vatPercent(),
                                     booking.isExport(),
@@ -253,41 +245,42 @@ public record InvoicedOrder(
                     .orElseThrow();
         }
 
-        private static Map<ProductId, Integer> unitsIn(List<Booking.Line> lines, int sign) {
-            Map<ProductId, Integer> units = new HashMap<>();
-            for (var line : lines) {
-                if (line.subject() instanceof AmountBreakdown.Wine wine) {
-                    units.merge(wine.id(), sign * line.units(), Integer::sum);
-                }
-            }
+        private List<Invoice.Line> printed(
+                Invoice.Reason reason,
+                Booking booking,
+                List<Booking.Line> lines,
+                int sign,
+                Language language) {
+            var signed =
+                    withoutRoundingLines(lines).stream()
+                            .map(it ->
+                                    new Booking.Line(
+                                            it.subject(),
+                                            sign * it.units(),
+                                            sign * it.amount(),
+                                            sign * it.vat()))
+                            .toList();
+            return InvoiceLines.of(
+                    signed,
+                    paymentBefore(booking).lines(),
+                    IssuedDocument.chargesAll(reason) ? Map.of() : unitsBesides(booking),
+                    order.priceTerms(),
+                    language);
+        }
+
+        /// Returns the units that are charged both before and after a booking.
+        private Map<ProductId, Integer> unitsBesides(Booking booking) {
+            var bookings = order.bookings();
+            var units =
+                    InvoiceLines.unitsIn(
+                            bookings.subList(0, bookings.indexOf(booking)).stream()
+                                    .flatMap(it -> it.lines().stream())
+                                    .toList());
+            InvoiceLines.unitsIn(booking.lines())
+                    .forEach(
+                            (wine, change) -> units.merge(wine, Math.min(0, change), Integer::sum));
+            units.replaceAll((_, count) -> Math.max(0, count));
             return units;
-        }
-
-        private static List<Invoice.InMixedCase> casesWith(
-                ProductId wine, List<PriceTerms.MixedCase> cases, Language language) {
-            return cases.stream()
-                    .map(it -> new Invoice.InMixedCase(it.name().in(language), it.unitsOf(wine)))
-                    .filter(it -> it.units() > 0)
-                    .toList();
-        }
-
-        private static Invoice.Line line(
-                Booking.Line line, int sign, List<PriceTerms.MixedCase> cases, Language language) {
-            long amount = sign * line.amount();
-            long vat = sign * line.vat();
-            return switch (line.subject()) {
-                case AmountBreakdown.Wine wine ->
-                        Invoice.Line.wine(
-                                        wine.title().in(language),
-                                        wine.packSize(),
-                                        sign * line.units(),
-                                        wine.unitPrice(),
-                                        amount,
-                                        vat)
-                                .in(casesWith(wine.id(), cases, language));
-                case AmountBreakdown.NoWine.DELIVERY -> Invoice.Line.delivery(amount, vat);
-                case AmountBreakdown.NoWine.OTHER -> Invoice.Line.other(amount, vat);
-            };
         }
 
         private Invoice.Seller seller() {

@@ -139,22 +139,49 @@ class InvoicedOrderTest {
     }
 
     @Test
-    void a_document_about_the_whole_order_names_its_mixed_cases() {
+    void a_mixed_case_is_one_line_with_its_price_beside_singles_of_the_same_wine() {
+        payForTwoDuosAndASingle();
+
+        issue();
+
+        assertThat(issued.getFirst().content().lines())
+                .containsExactly(duos(2, 667), barolo(1_200, 200));
+    }
+
+    @Test
+    void a_credit_note_names_the_case_of_its_bottles() {
+        payForTwoDuosAndASingle();
+        book(Kind.REFUND, ON.plusSeconds(1), -1);
+        book(Kind.REFUND, ON.plusSeconds(2), List.of(new Booking.Line(BAROLO, -2, -2_000, -333)));
+        book(Kind.REFUND, ON.plusSeconds(3), List.of(new Booking.Line(BAROLO, -1, -800, -133)));
+
+        issue();
+
+        var ofDuo = List.of(new Invoice.InMixedCase("듀오", 1));
+        assertThat(issued.subList(1, issued.size()))
+                .map(it -> it.content().lines())
+                .containsExactly(
+                        List.of(barolo(1_200, 200)),
+                        List.of(duos(1, 333)),
+                        List.of(barolo(800, 133).withMixedCases(ofDuo)));
+    }
+
+    private void payForTwoDuosAndASingle() {
         var parts = List.of(new PriceTerms.Part(BAROLO.id(), 2));
         var duo =
                 new PriceTerms.MixedCase(
                         new UUID(3, 3), LocalizedText.of("Duo", "듀오"), 2_000, 2, parts);
         priceTerms = new PriceTerms(List.of(), List.of(), List.of(duo));
-        book(Kind.PAYMENT, ON, 5);
-        book(Kind.REFUND, ON.plusSeconds(1), -2);
-        issue();
+        book(Kind.PAYMENT, ON, List.of(new Booking.Line(BAROLO, 5, 5_200, 867)));
+    }
 
-        issue(BISTRO, ON.plusSeconds(2));
+    private static Invoice.Line duos(int cases, long vat) {
+        return Invoice.Line.wine("듀오", 2, cases, 2_400, cases * 2_000L, vat)
+                .withContents(List.of(new Invoice.CaseWine("바롤로", 2 * cases)));
+    }
 
-        var oneCase = List.of(new Invoice.InMixedCase("듀오", 2));
-        assertThat(issued)
-                .map(it -> it.content().lines().getFirst().mixedCases())
-                .containsExactly(List.of(new Invoice.InMixedCase("듀오", 4)), null, oneCase, oneCase);
+    private static Invoice.Line barolo(long amount, long vat) {
+        return Invoice.Line.wine("바롤로", 1, 1, 1_200, amount, vat);
     }
 
     @Test

@@ -270,11 +270,15 @@ class SettingsIT {
                 shop.customer.post(
                         quotes, "{\"postalCode\":\"63122\",\"bottles\":13,\"subtotal\":1}");
         var ofOrder = shop.customer.post(quotes, query);
+        var unchosen = shop.get(order);
         shop.customer.put("/api/orders/" + order + "/fulfilment", toJeju).expect(200);
         shop.pay(order);
 
         assertThat(ofCart.number("cost")).isEqualTo(15_000);
         assertThat(ofOrder.number("cost")).isEqualTo(9_000);
+        assertThat(ofOrder.number("total")).isEqualTo(Shop.TOTAL + 9_000);
+        assertThat(unchosen.number("/totalWith/pickup")).isEqualTo(Shop.TOTAL);
+        assertThat(unchosen.number("/totalWith/delivery")).isEqualTo(Shop.TOTAL + 3_000);
         var paid = shop.get(order);
         assertThat(paid.number("total")).isEqualTo(Shop.TOTAL + 9_000);
         assertThat(paid.number("/conditions/deliveryCost")).isEqualTo(6_000);

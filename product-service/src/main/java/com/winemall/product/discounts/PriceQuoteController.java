@@ -3,12 +3,8 @@ package com.winemall.product.discounts;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.pricing.PriceRequest;
-import com.winemall.contracts.pricing.PriceRequest.OrderedCase;
-import com.winemall.contracts.pricing.PricedLine;
 import com.winemall.product.ProductProblem;
 import com.winemall.product.catalogue.ProductQueryRepository;
-import com.winemall.product.wine.Product;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemCodes;
@@ -17,10 +13,6 @@ import com.winemall.starter.web.idempotency.SafeToRepeat;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.PermitAll;
 import jakarta.validation.Valid;
-import jakarta.validation.constraints.Max;
-import jakarta.validation.constraints.Min;
-import jakarta.validation.constraints.NotNull;
-import jakarta.validation.constraints.Size;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,12 +32,17 @@ class PriceQuoteController {
 
     private final PriceTermsService priceTerms;
     private final ProductQueryRepository products;
+    private final ChargeProperties charges;
     private final Clock clock;
 
     PriceQuoteController(
-            PriceTermsService priceTerms, ProductQueryRepository products, Clock clock) {
+            PriceTermsService priceTerms,
+            ProductQueryRepository products,
+            ChargeProperties charges,
+            Clock clock) {
         this.priceTerms = priceTerms;
         this.products = products;
+        this.charges = charges;
         this.clock = clock;
     }
 
@@ -57,6 +54,10 @@ class PriceQuoteController {
                     discounts of a logged-in caller's groups. It does not check or reserve stock.
                     Unknown and archived cases are ignored, and a case counts only as often as `lines`
                     contains all its wines.
+
+                    For a checkout's total, send the `terms` of the caller's coupons and of a quoted
+                    discount code as `promoCodes`, and the cost and VAT rate of the delivery quote.
+                    An order takes none of these figures from the client.
                     """)
     @PermitAll
     @SafeToRepeat
@@ -75,13 +76,12 @@ class PriceQuoteController {
         if (!violations.isEmpty()) {
             throw ProblemException.invalid(violations);
         }
-        var priced =
-                PriceTermsService.unitsOf(lines).entrySet().stream()
-                        .map(it -> priced(wines.find(it.getKey()).orElseThrow(), it.getValue()))
-                        .toList();
+        var terms = priceTerms.termsOf(lines, body.orderedCases(), groupsOf(caller), wines, now);
         return PriceQuote.of(
-                priced,
-                priceTerms.termsOf(lines, body.orderedCases(), groupsOf(caller), wines, now));
+                body,
+                wines.priced(lines),
+                body.hasListPrices() ? terms : terms.withoutSavings(),
+                charges.chargeMin());
     }
 
     /// @param id the product ID
@@ -105,63 +105,12 @@ class PriceQuoteController {
         if (!product.forSale()) {
             return List.of();
         }
-        var terms =
-                priceTerms.termsOf(
-                        List.of(new OrderLine(productId, 1)),
-                        List.of(),
-                        groupsOf(caller),
-                        wines,
-                        now);
-        return WineDiscount.of(priced(product, 1), terms);
+        var unit = List.of(new OrderLine(productId, 1));
+        var terms = priceTerms.termsOf(unit, List.of(), groupsOf(caller), wines, now);
+        return WineDiscount.of(wines.priced(unit).getFirst(), terms);
     }
 
     private static Set<CustomerGroupId> groupsOf(@Nullable Caller caller) {
         return caller == null ? Set.of() : caller.groups();
     }
-
-    private static PricedLine priced(Product product, int quantity) {
-        return new PricedLine(
-                product.id(),
-                product.titles(),
-                product.wine().price(),
-                quantity,
-                product.wine().packSize());
-    }
-
-    /// A basket to be priced.
-    ///
-    /// @param lines all units, including those of the mixed cases
-    /// @param cases the mixed cases that the lines fill
-    record PriceQuoteRequest(
-            @NotNull @Size(max = PriceRequest.LINES_MAX)
-                    List<@NotNull @Valid PriceQuoteRequestLine> lines,
-            @Nullable @Size(max = PriceRequest.CASES_MAX)
-                    List<@NotNull @Valid PriceQuoteRequestCase> cases) {
-
-        List<OrderLine> orderLines() {
-            return lines.stream()
-                    .map(it -> new OrderLine(new ProductId(it.productId()), it.quantity()))
-                    .toList();
-        }
-
-        List<OrderedCase> orderedCases() {
-            return cases == null
-                    ? List.of()
-                    : cases.stream()
-                            .map(it -> new OrderedCase(it.caseId(), it.quantity()))
-                            .toList();
-        }
-    }
-
-    /// A wine in a basket.
-    ///
-    /// @param productId the product ID
-    /// @param quantity the number of units
-    record PriceQuoteRequestLine(@NotNull UUID productId, @Min(1) @Max(999) int quantity) {}
-
-    /// A mixed case in a basket.
-    ///
-    /// @param caseId the mixed case ID
-    /// @param quantity the number of cases
-    record PriceQuoteRequestCase(@NotNull UUID caseId, @Min(1) @Max(999) int quantity) {}
 }

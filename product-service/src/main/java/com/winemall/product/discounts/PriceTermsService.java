@@ -101,7 +101,7 @@ class PriceTermsService implements PriceTermsSource {
     }
 
     /// Returns the units of each wine, in the order of the lines.
-    static Map<ProductId, Integer> unitsOf(List<OrderLine> lines) {
+    private static Map<ProductId, Integer> unitsOf(List<OrderLine> lines) {
         return lines.stream()
                 .collect(
                         Collectors.toMap(

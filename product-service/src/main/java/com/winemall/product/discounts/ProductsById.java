@@ -1,13 +1,18 @@
 package com.winemall.product.discounts;
 
+import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.pricing.PricedLine;
 import com.winemall.product.catalogue.ProductQueryRepository;
 import com.winemall.product.wine.Product;
 import com.winemall.product.wine.WineStatus;
 import com.winemall.starter.web.InvalidField;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,6 +31,27 @@ record ProductsById(Map<ProductId, Product> found) {
 
     Optional<Product> find(ProductId id) {
         return Optional.ofNullable(found.get(id));
+    }
+
+    /// Returns one line for each known wine, at its agreed price or else its list price.
+    List<PricedLine> priced(List<OrderLine> lines) {
+        Map<ProductId, PricedLine> priced = new LinkedHashMap<>();
+        for (var line : lines) {
+            var product = found.get(line.productId());
+            if (product != null) {
+                priced.merge(
+                        product.id(),
+                        new PricedLine(
+                                product.id(),
+                                product.titles(),
+                                Objects.requireNonNullElse(
+                                        line.unitPrice(), product.wine().price()),
+                                line.quantity(),
+                                product.wine().packSize()),
+                        (first, more) -> first.withQuantity(first.quantity() + more.quantity()));
+            }
+        }
+        return List.copyOf(priced.values());
     }
 
     ProductsById withoutDrafts() {

@@ -33,7 +33,12 @@ class PriceQuoteTest {
 
     @Test
     void the_next_discount_is_found_in_linear_time() {
-        var quote = PriceQuote.of(lines, terms());
+        var quote =
+                PriceQuote.of(
+                        new PriceQuoteRequest(List.of(), null, null, null, null),
+                        lines,
+                        terms(),
+                        100);
 
         assertThat(quote.saving()).isEqualTo(10_000);
         assertThat(quote.next()).isEqualTo(new NextDiscount(NAME, 15, 20));

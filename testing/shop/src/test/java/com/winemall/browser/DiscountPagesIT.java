@@ -81,6 +81,7 @@ class DiscountPagesIT extends ConsoleTest {
         assertThat(page.locator(".sum > div:has-text('Promo code') dd"))
                 .hasText(Pattern.compile("−\\D*5,000"));
         assertThat(link("Basket")).isHidden();
+        saveScreenshot("order-with-case");
 
         var id = idInAddress();
         openAsAdministrator("/console/orders/" + id);
@@ -112,7 +113,9 @@ class DiscountPagesIT extends ConsoleTest {
         assertThat(dialog()).containsText("We will refund 130,000 won");
         assertThat(dialog().locator(".warning")).hasCount(0);
         button(dialog(), "Remove case").click();
-        assertThat(page.locator(".ordered-case")).containsText("1 case, 130,000 won");
+        assertThat(page.locator(".ordered-case")).containsText("1 case refunded");
+        assertThat(page.locator(".ordered-case")).containsText("2 cases, 130,000 won each");
+        saveScreenshot("order-with-refunded-case");
         assertAccessible("/orders/" + id);
 
         merchant.post(
@@ -121,7 +124,23 @@ class DiscountPagesIT extends ConsoleTest {
         open("/orders/" + id);
         button("Order again").click();
         assertThat(page.locator(".lines > li")).containsText(new String[] {mixedCase});
-        assertThat(button("Order and pay 130,000 won")).isVisible();
+        assertThat(button("Order and pay 260,000 won")).isVisible();
+    }
+
+    @Test
+    void the_button_of_a_phone_order_has_the_discounted_total() {
+        createRule();
+        open("/console/customers/" + shop.newShopper().id());
+        page.getByLabel("Find a wine").fill(titleOf(red));
+        button(titleOf(red)).click();
+
+        page.getByLabel(titleOf(red)).fill("3");
+
+        assertThat(button("Place order for 240,000 won")).isVisible();
+        assertThat(saving(rule)).containsText("60,000");
+        saveScreenshot("phone-order-quote");
+        page.getByLabel("Promo code").fill("NO-SUCH-CODE");
+        assertThat(page.getByText("This promo code does not exist.")).isVisible();
     }
 
     @Test

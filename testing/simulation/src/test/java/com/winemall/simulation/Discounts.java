@@ -24,15 +24,18 @@ final class Discounts {
                             new WineSelection(
                                     List.of(), List.of(Wine.RIOJA.id(), Wine.BAROLO.id()))));
 
+    /// Its price is better than either discount alone, and worse than both together.
     private static final PriceTerms.MixedCase PAIR =
             new PriceTerms.MixedCase(
                     new UUID(4, 1),
                     LocalizedText.of("Pair"),
-                    49_999,
+                    57_999,
                     1,
                     List.of(
                             new PriceTerms.Part(Wine.RIESLING.id(), 1),
                             new PriceTerms.Part(Wine.RIOJA.id(), 1)));
+
+    static final PriceTerms TERMS = new PriceTerms(List.of(), RULES, List.of(PAIR));
 
     private Discounts() {}
 
@@ -52,17 +55,25 @@ final class Discounts {
                 counted.count(Wine.RIESLING) > 0 && counted.count(Wine.RIOJA) > 0
                         ? Bottles.of(Wine.RIESLING, 1).with(Wine.RIOJA, 1)
                         : Bottles.NONE;
-        var singles = counted.minus(pair);
-        boolean isRed = wine == Wine.RIOJA || wine == Wine.BAROLO;
-        int reds = singles.count(Wine.RIOJA) + singles.count(Wine.BAROLO);
-        int bottles =
-                singles.wines().stream().mapToInt(it -> singles.count(it) * it.bottles()).sum();
-        int percent = isRed && reds >= 3 ? 15 : bottles >= 6 ? 7 : 0;
-        double saving = (double) (wine.price * percent / 100) * singles.count(wine);
-        if (pair.count(wine) > 0) {
-            saving += (double) (pair.listPrice() - PAIR.price()) * wine.price / pair.listPrice();
+        long ofCasePrice = pair.wines().isEmpty() ? 0 : pair.listPrice() - PAIR.price();
+        long asSingles = pair.wines().stream().mapToLong(it -> discountOn(it, counted)).sum();
+        if (pair.count(wine) == 0 || asSingles > ofCasePrice) {
+            return discountOn(wine, counted);
         }
+        double saving =
+                (double) ofCasePrice * wine.price / pair.listPrice()
+                        + discountOn(wine, counted) * (counted.count(wine) - 1);
         return saving / counted.count(wine);
+    }
+
+    /// Returns the automatic discount on one unit.
+    private static long discountOn(Wine wine, Bottles counted) {
+        boolean isRed = wine == Wine.RIOJA || wine == Wine.BAROLO;
+        int reds = counted.count(Wine.RIOJA) + counted.count(Wine.BAROLO);
+        int bottles =
+                counted.wines().stream().mapToInt(it -> counted.count(it) * it.bottles()).sum();
+        int percent = isRed && reds >= 3 ? 15 : bottles >= 6 ? 7 : 0;
+        return wine.price * percent / 100;
     }
 
     /// Adds the terms to a reservation from the catalogue, as product-service does.
@@ -74,7 +85,7 @@ final class Discounts {
         }
         var wines = it.lines().stream().map(PricedLine::productId).toList();
         boolean hasPair = PAIR.parts().stream().allMatch(part -> wines.contains(part.productId()));
-        var terms = new PriceTerms(List.of(), RULES, hasPair ? List.of(PAIR) : List.of());
+        var terms = hasPair ? TERMS : TERMS.withCases(List.of());
         return new StockReply.StockReserved(
                 it.commandId(), it.orderId(), it.lines(), it.fromBackorder(), terms);
     }

@@ -34,6 +34,7 @@ class FacturXTest {
                     # The VAT of 24.99 is 4.17, which is not 20 % of the rest.
                     french-business    | {"lines": [{"subject": "OTHER", "packSize": 1, "units": 0, "unitPrice": 0, "amount": 2499, "vat": 417}]}
                     french-business    | {"lines": [{"subject": "WINE", "title": "Chablis", "packSize": 1, "units": 3, "unitPrice": 1500, "amount": 3600, "vat": 600, "mixedCases": [{"name": "Rouge & <blanc>", "units": 2}]}]}
+                    french-business    | {"lines": [{"subject": "WINE", "title": "Rouge & <blanc>", "packSize": 3, "units": 1, "unitPrice": 8300, "amount": 7500, "vat": 1250, "contents": [{"title": "Chablis", "units": 2}, {"title": "Morgon", "units": 1}]}]}
                     # BR-FR-12 and BR-FR-10: the SIREN is taken from the VAT number.
                     french-business    | {"buyer": {"businessNumber": null}}
                     french-business    | {"seller": {"businessNumber": null}}

@@ -5,7 +5,6 @@ import static com.winemall.simulation.FacturXValidator.complaintsAboutXmlOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.Language;
-import com.winemall.contracts.pricing.PriceTerms;
 import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.invoices.InvoicedOrder;
 import com.winemall.order.invoices.IssuedDocument;
@@ -153,7 +152,7 @@ class InvoiceHistoriesTest {
                             language,
                             false,
                             null,
-                            PriceTerms.NONE);
+                            Discounts.TERMS);
             issued.addAll(
                     order.documentsDue(
                             issued,

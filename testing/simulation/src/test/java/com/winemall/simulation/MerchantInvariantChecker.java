@@ -2,6 +2,7 @@ package com.winemall.simulation;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.PurchaseVat;
 import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.billing.AmountOwed;
@@ -11,7 +12,6 @@ import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.pricing.LineItem;
-import com.winemall.order.orders.core.pricing.VatRate;
 import com.winemall.order.orders.core.refunds.RefundState;
 import com.winemall.order.orders.core.refunds.Withdrawal;
 import com.winemall.order.sales.core.sale.SaleKind;
@@ -607,7 +607,7 @@ final class MerchantInvariantChecker {
         for (var goods : box.orders()) {
             var notes = goods.notes();
             var due = owed.get(notes.id);
-            long vat = VatRate.vatIn(due.amount(), order(notes).conditions().vatPercent());
+            long vat = PurchaseVat.includedIn(due.amount(), order(notes).conditions().vatPercent());
             require(
                     due.amount() == shop.cost(notes) && (!isBooked(box) || vat == shop.vat(notes)),
                     SAME,
@@ -1054,7 +1054,7 @@ final class MerchantInvariantChecker {
             long vat = there.stream().mapToLong(Booking::vat).sum();
             require(
                     gross == (each.country().equals(place.country()) ? kept : 0)
-                            && vat == VatRate.vatIn(gross, each.vatPercent()),
+                            && vat == PurchaseVat.includedIn(gross, each.vatPercent()),
                     DESTINATION,
                     "%s is for %s. Of its %,d, the books have %,d with VAT of %,d for %s.",
                     notes,

@@ -6,6 +6,8 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.pricing.PriceTerms;
+import com.winemall.contracts.pricing.PricedLine;
 import com.winemall.contracts.pricing.PromoCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +65,22 @@ public sealed interface CouponCommand extends Message {
     ///   mixed case
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record DiscountableLine(
-            ProductId productId, @Nullable String type, long amount, boolean fullPrice) {}
+            ProductId productId, @Nullable String type, long amount, boolean fullPrice) {
+
+        public static List<DiscountableLine> allOf(List<PricedLine> lines, PriceTerms terms) {
+            var savings = terms.savingsByWine(lines);
+            return lines.stream()
+                    .map(line -> {
+                        long saving = savings.getOrDefault(line.productId(), 0L);
+                        return new DiscountableLine(
+                                line.productId(),
+                                terms.typeOf(line.productId()),
+                                line.amount() - saving,
+                                terms.isFullPrice(line.productId(), saving));
+                    })
+                    .toList();
+        }
+    }
 
     /// Compensating command. The order was cancelled: make the coupon usable again. Also valid if
     /// `RedeemCoupon` has not arrived.

@@ -98,6 +98,10 @@ public record OrderItems(List<Item> bought) {
             return map(wine -> unitsOf(wine) - other.unitsOf(wine));
         }
 
+        public Item only(ProductId wine) {
+            return new Item(mixedCase, Map.of(wine, unitsOf(wine)));
+        }
+
         /// Returns the part of this item that forms complete cases.
         public Item completeCases() {
             return takeCases(new HashMap<>(units));
@@ -127,8 +131,7 @@ public record OrderItems(List<Item> bought) {
             return new PricedLine(
                     new ProductId(mixed.id()),
                     mixed.name(),
-                    contents.stream().mapToLong(it -> it.unitPrice() * it.quantity()).sum()
-                            / cases(),
+                    contents.stream().mapToLong(PricedLine::amount).sum() / cases(),
                     cases(),
                     contents.stream().mapToInt(it -> it.bottles().count()).sum() / cases(),
                     contents.stream()

@@ -54,6 +54,11 @@ public record PriceTerms(
         return !(rules.isEmpty() && cases.isEmpty());
     }
 
+    /// Returns the terms of an order that does not have the list prices, or waits for its stock.
+    public PriceTerms withoutSavings() {
+        return new PriceTerms(wines, List.of(), List.of());
+    }
+
     /// Returns whether a wine that saves this amount is neither reduced nor discounted.
     public boolean isFullPrice(ProductId wine, long saving) {
         return isFullPrice(wineOf(wine).orElse(null), saving);

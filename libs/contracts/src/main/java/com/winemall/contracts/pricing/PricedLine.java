@@ -43,6 +43,11 @@ public record PricedLine(
         this(productId, title, unitPrice, quantity, null);
     }
 
+    /// Returns the price of all units before any discount, in minor units.
+    public long amount() {
+        return Math.multiplyExact(unitPrice, quantity);
+    }
+
     public Bottles bottles() {
         return new Units(quantity).toBottles(packSize);
     }

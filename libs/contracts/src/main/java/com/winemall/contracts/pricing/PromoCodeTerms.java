@@ -30,4 +30,13 @@ public record PromoCodeTerms(
         long share = amount / 100 * percent + amount % 100 * percent / 100;
         return max == null ? share : Math.min(max, share);
     }
+
+    /// Returns a code's discount, or the whole price of the wines if the remainder would be below
+    /// the payment provider's minimum charge. The delivery cost is never waived.
+    ///
+    /// @param wines the price of all lines after their savings, in minor units
+    public static long withSmallRemainder(
+            long discount, long wines, long deliveryCost, long chargeMin) {
+        return wines - discount + deliveryCost < chargeMin ? wines : Math.min(discount, wines);
+    }
 }

@@ -1,6 +1,6 @@
 package com.winemall.order.backoffice.statement;
 
-import com.winemall.order.orders.core.pricing.VatRate;
+import com.winemall.contracts.order.PurchaseVat;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ public final class IncludedVat {
     public long add(long gross) {
         long before = cumulativeVat;
         cumulativeGross += gross;
-        cumulativeVat = VatRate.vatIn(cumulativeGross, percent);
+        cumulativeVat = PurchaseVat.includedIn(cumulativeGross, percent);
         return cumulativeVat - before;
     }
 }

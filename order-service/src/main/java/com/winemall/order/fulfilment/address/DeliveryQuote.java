@@ -10,8 +10,11 @@ import org.jspecify.annotations.Nullable;
 ///   there is none
 /// @param export true for a VAT-exempt export; otherwise absent
 /// @param vatPercent the VAT rate that prices include at this destination; absent if none is set
+/// @param total the order's total with this delivery, in minor units of the shop's currency; absent
+///   for a basket
 public record DeliveryQuote(
         long cost,
         @Nullable Long freeFrom,
         @Nullable Boolean export,
-        @Nullable BigDecimal vatPercent) {}
+        @Nullable BigDecimal vatPercent,
+        @Nullable Long total) {}

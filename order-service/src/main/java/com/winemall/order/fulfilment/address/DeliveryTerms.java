@@ -8,6 +8,7 @@ import com.winemall.order.orders.core.rules.FulfilmentRules;
 import com.winemall.order.orders.core.rules.OrderSettings;
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// A destination's current delivery rate and VAT treatment, from which quotes are calculated.
 public record DeliveryTerms(DeliveryRate rate, VatRate vat) {
@@ -26,15 +27,16 @@ public record DeliveryTerms(DeliveryRate rate, VatRate vat) {
     /// An order keeps the rate of its own zone.
     public DeliveryQuote quote(Order order) {
         var applied = order.conditions().rateInZoneOf(rate);
-        return quoteOf(FulfilmentRules.standaloneDeliveryCost(order, applied), applied);
+        long cost = FulfilmentRules.standaloneDeliveryCost(order, applied);
+        return quoteOf(cost, applied, order.bill().wines() + cost);
     }
 
     DeliveryQuote quote(Bottles bottles, long subtotal) {
-        return quoteOf(rate.costOf(bottles, subtotal), rate);
+        return quoteOf(rate.costOf(bottles, subtotal), rate, null);
     }
 
-    private DeliveryQuote quoteOf(long cost, DeliveryRate applied) {
+    private DeliveryQuote quoteOf(long cost, DeliveryRate applied, @Nullable Long total) {
         return new DeliveryQuote(
-                cost, applied.freeFrom(), vat.isExport() ? true : null, vat.percent());
+                cost, applied.freeFrom(), vat.isExport() ? true : null, vat.percent(), total);
     }
 }

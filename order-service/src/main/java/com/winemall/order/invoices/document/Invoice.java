@@ -157,6 +157,7 @@ public record Invoice(
     /// @param amount the amount in minor units, including VAT and after discounts
     /// @param vat the part of the amount that is VAT
     /// @param mixedCases the mixed cases that have units of this line; null if there are none
+    /// @param contents the wines of a line that is a mixed case, whose name is then the title
     @RecordBuilder
     public record Line(
             Subject subject,
@@ -166,24 +167,22 @@ public record Invoice(
             long unitPrice,
             long amount,
             long vat,
-            @Nullable List<InMixedCase> mixedCases)
+            @Nullable List<InMixedCase> mixedCases,
+            @Nullable List<CaseWine> contents)
             implements InvoiceLineBuilder.With {
 
         public static Line wine(
                 String title, int packSize, int units, long unitPrice, long amount, long vat) {
-            return new Line(Subject.WINE, title, packSize, units, unitPrice, amount, vat, null);
+            return new Line(
+                    Subject.WINE, title, packSize, units, unitPrice, amount, vat, null, null);
         }
 
         public static Line delivery(long amount, long vat) {
-            return new Line(Subject.DELIVERY, null, 1, 0, 0, amount, vat, null);
+            return new Line(Subject.DELIVERY, null, 1, 0, 0, amount, vat, null, null);
         }
 
         public static Line other(long amount, long vat) {
-            return new Line(Subject.OTHER, null, 1, 0, 0, amount, vat, null);
-        }
-
-        public Line in(List<InMixedCase> cases) {
-            return cases.isEmpty() ? this : withMixedCases(cases);
+            return new Line(Subject.OTHER, null, 1, 0, 0, amount, vat, null, null);
         }
 
         public long net() {
@@ -203,6 +202,12 @@ public record Invoice(
     ///
     /// @param name the name of the case in the document's language
     public record InMixedCase(String name, int units) {}
+
+    /// One wine of a mixed case.
+    ///
+    /// @param title the wine's title in the document's language
+    /// @param units its units in all cases of the line
+    public record CaseWine(String title, int units) {}
 
     /// The VAT of all lines.
     ///

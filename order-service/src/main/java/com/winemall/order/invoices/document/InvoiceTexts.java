@@ -73,6 +73,17 @@ record InvoiceTexts(Invoice invoice) {
         if (line.packSize() > 1) {
             details.add(get("line.case", line.packSize()));
         }
+        if (line.contents() != null) {
+            var wines =
+                    line.contents().stream()
+                            .map(it ->
+                                    it.units()
+                                            + " × "
+                                            + WineTitles.withLocalSize(
+                                                    it.title(), invoice.language()))
+                            .toList();
+            details.add(get("line.contents", String.join("; ", wines)));
+        }
         for (var mixed :
                 Objects.requireNonNullElse(line.mixedCases(), List.<Invoice.InMixedCase>of())) {
             details.add(

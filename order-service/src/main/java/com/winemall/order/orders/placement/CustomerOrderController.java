@@ -5,15 +5,12 @@ import static com.winemall.order.orders.web.FulfilmentResponseMapper.orderOrThro
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChangeService;
-import com.winemall.order.orders.SeparationOfDuties;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.order.orders.web.OrderViewAssembler;
-import com.winemall.order.shop.UserClient;
-import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
@@ -29,10 +26,8 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import java.net.URI;
-import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -46,28 +41,19 @@ class CustomerOrderController {
 
     private final NewOrderService newOrders;
     private final OrderRepository orders;
-    private final UserClient users;
-    private final SeparationOfDuties duties;
-    private final AgeCheck age;
-    private final NewOrderFactory orderFactory;
+    private final StaffOrderFactory staffOrders;
     private final OrderChangeService orderChanges;
     private final OrderViewAssembler views;
 
     CustomerOrderController(
             NewOrderService newOrders,
             OrderRepository orders,
-            UserClient users,
-            SeparationOfDuties duties,
-            AgeCheck age,
-            NewOrderFactory orderFactory,
+            StaffOrderFactory staffOrders,
             OrderChangeService orderChanges,
             OrderViewAssembler views) {
         this.newOrders = newOrders;
         this.orders = orders;
-        this.users = users;
-        this.duties = duties;
-        this.age = age;
-        this.orderFactory = orderFactory;
+        this.staffOrders = staffOrders;
         this.orderChanges = orderChanges;
         this.views = views;
     }
@@ -123,13 +109,13 @@ class CustomerOrderController {
             HttpServletRequest request,
             @PathVariable UUID id,
             @Valid @RequestBody NewOrder body) {
-        var user = findCustomer(new CustomerId(id), request, body);
+        var user = staffOrders.findCustomer(new CustomerId(id), request, body);
         if (!user.belongsToAddress()) {
             throw new ProblemException(
                     CommonProblem.EMAIL_NOT_CONFIRMED,
                     "The payment link is sent by email, so the customer must confirm the address first");
         }
-        return placeOnce(staff, request, body, buildOrder(staff, user, body));
+        return placeOnce(staff, request, body, staffOrders.buildOrder(staff, user, body));
     }
 
     /// A guest needs no confirmed address here. They have paid before, and the wines go where that
@@ -173,53 +159,15 @@ class CustomerOrderController {
             HttpServletRequest request,
             @PathVariable UUID id,
             @Valid @RequestBody NewOrder body) {
-        if (body.fulfilment() != null) {
-            throw ProblemException.invalid(
-                    "fulfilment", "must be absent: the order takes the address of its box");
-        }
+        body.requireNoFulfilment();
         var paid = orders.find(new OrderId(id)).orElseThrow(() -> OrderProblem.notFound(id));
-        var order = buildOrder(staff, findCustomer(paid.customerId(), request, body), body);
+        var order =
+                staffOrders.buildOrder(
+                        staff, staffOrders.findCustomer(paid.customerId(), request, body), body);
         var first = Objects.requireNonNullElse(paid.handover().boxId(), paid.id());
         order.requestBoxOf(
                 orderOrThrow(id, orderChanges.change(first, it -> it.box().expectAddition())));
         return placeOnce(staff, request, body, order);
-    }
-
-    /// Checks the request, and that this member of staff may act for the customer.
-    private UserClient.User findCustomer(
-            CustomerId customer, HttpServletRequest request, NewOrder body) {
-        body.requireOneLineToBackorder();
-        if (body.confirmedAge() != null) {
-            throw ProblemException.invalid(
-                    "confirmedAge", "must be absent: the customer confirms the age when paying");
-        }
-        if (body.termsVersion() != null) {
-            throw ProblemException.invalid(
-                    "termsVersion", "must be absent: the customer accepts the terms when paying");
-        }
-        duties.requireNotBarredFrom(customer);
-        return users
-                .withIds(List.of(customer), request.getHeader(HttpHeaders.AUTHORIZATION))
-                .stream()
-                .findAny()
-                .orElseThrow(() ->
-                        new ProblemException(
-                                OrderProblem.CUSTOMER_NOT_FOUND,
-                                "There is no customer " + customer));
-    }
-
-    /// Staff cannot vouch for the age of a customer on the phone; only the agency's age check
-    /// counts.
-    private Order buildOrder(Caller staff, UserClient.User user, NewOrder body) {
-        age.requireForOrdering(user.adult(), "The customer has to pass the age check first");
-        var mailboxHash =
-                body.promoCode() == null ? null : users.confirmedEmailOf(user.id()).mailboxHash();
-        return orderFactory.buildOrder(
-                body,
-                user.id(),
-                mailboxHash,
-                user.groups(),
-                new Order.Staff(staff.id(), staff.name()));
     }
 
     private ResponseEntity<?> placeOnce(

@@ -73,6 +73,13 @@ record NewOrder(
         return new PriceRequest(List.copyOf(groups), ordered, promoCode != null);
     }
 
+    void requireNoFulfilment() {
+        if (fulfilment != null) {
+            throw ProblemException.invalid(
+                    "fulfilment", "must be absent: the order takes the address of its box");
+        }
+    }
+
     void requireOneLineToBackorder() {
         if (whenOutOfStock == WhenOutOfStock.BACKORDER && lines.size() != 1) {
             throw ProblemException.invalid(

@@ -188,13 +188,15 @@ class RefundController {
         var adjusted =
                 adjustments.of(Set.of(order.id())).stream()
                         .collect(Collectors.toMap(it -> it.id().value(), it -> it));
-        return refunds.of(Set.of(order.id())).stream()
-                // An order that has ended without its money has nothing to refund.
-                .filter(refund ->
-                        adjusted.containsKey(refund.id())
-                                || (all && refund.state() != RefundState.SET_OFF))
-                .map(refund -> RefundView.of(refund, adjusted.get(refund.id()), caller))
-                .toList();
+        var listed =
+                refunds.of(Set.of(order.id())).stream()
+                        // An order that has ended without its money has nothing to refund.
+                        .filter(refund ->
+                                adjusted.containsKey(refund.id())
+                                        || (all && refund.state() != RefundState.SET_OFF))
+                        .map(refund -> RefundView.of(refund, adjusted.get(refund.id()), caller))
+                        .toList();
+        return RefundView.withRunningTotals(listed);
     }
 
     /// A request to refund items or an amount.

@@ -5,8 +5,11 @@ import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundState;
 import com.winemall.starter.web.Caller;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// @param lines the refunded items
 /// @param requestedAt when the refund was requested
 /// @param refundedAt when the refund was completed
+/// @param runningTotal the sum of this refund and those before it; present in an order's list
+@RecordBuilder
 public record RefundView(
         UUID id,
         long amount,
@@ -37,7 +42,22 @@ public record RefundView(
         @Nullable String message,
         List<RefundLine> lines,
         Instant requestedAt,
-        @Nullable Instant refundedAt) {
+        @Nullable Instant refundedAt,
+        @Nullable RefundTotal runningTotal)
+        implements RefundViewBuilder.With {
+
+    static List<RefundView> withRunningTotals(List<RefundView> refunds) {
+        List<RefundView> summed = new ArrayList<>();
+        var total = new RefundTotal(0, 0);
+        for (var refund : refunds) {
+            total =
+                    new RefundTotal(
+                            total.amount() + refund.amount(),
+                            total.delivery() + Objects.requireNonNullElse(refund.delivery(), 0L));
+            summed.add(refund.withRunningTotal(total));
+        }
+        return summed;
+    }
 
     /// Shows an adjustment with the amount 0. There is nothing to pay back, so it counts as
     /// refunded.
@@ -59,6 +79,7 @@ public record RefundView(
                 adjustment.message(),
                 linesOf(adjustment),
                 adjustment.requestedAt(),
+                null,
                 null);
     }
 
@@ -76,7 +97,8 @@ public record RefundView(
                 adjustment == null ? null : adjustment.message(),
                 adjustment == null ? List.of() : linesOf(adjustment),
                 refund.requestedAt(),
-                isPaid ? refund.since() : null);
+                isPaid ? refund.since() : null,
+                null);
     }
 
     private static @Nullable Long deliveryOf(@Nullable Adjustment adjustment) {
@@ -98,6 +120,12 @@ public record RefundView(
         PENDING,
         REFUNDED
     }
+
+    /// The sum of some refunds.
+    ///
+    /// @param amount the refunded amount, in minor units of the shop's currency
+    /// @param delivery the part of it that refunds delivery, in minor units of the shop's currency
+    public record RefundTotal(long amount, long delivery) {}
 
     /// A refunded line item.
     ///

@@ -10,6 +10,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Titled;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.order.PaymentMethod;
+import com.winemall.contracts.order.PurchaseVat;
 import com.winemall.contracts.pricing.PriceTerms;
 import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
@@ -22,7 +23,6 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.pricing.Conditions;
 import com.winemall.order.orders.core.pricing.LineItem;
-import com.winemall.order.orders.core.pricing.VatRate;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
@@ -55,8 +55,12 @@ import org.jspecify.annotations.Nullable;
 /// @param total the order total, in minor units of the shop's currency
 /// @param vat the VAT included in `total`, in minor units of the shop's currency; absent if there
 ///   is none
+/// @param totalWith the total with each way to receive the order; present while it awaits payment
+///   and has no `fulfilment`
 /// @param keptForBox the amount withheld from a cancelled order to cover delivery of the rest of
 ///   its box, in minor units of the shop's currency
+/// @param totalLessKeptForBox what such an order's cancellation refunds, in minor units of the
+///   shop's currency; present with `keptForBox`
 /// @param paymentDueAt the payment deadline
 /// @param graceEndsAt the end of the grace period; present if a payment was in progress at the
 ///   deadline. `paymentDueAt` moves to this time, and the customer cannot extend it
@@ -130,7 +134,9 @@ public record OrderView(
         long deliveryCost,
         long total,
         @Nullable Long vat,
+        @Nullable TotalWith totalWith,
         @Nullable Long keptForBox,
+        @Nullable Long totalLessKeptForBox,
         @Nullable Instant paymentDueAt,
         @Nullable Instant graceEndsAt,
         @Nullable Boolean extendedAfterOutage,
@@ -194,7 +200,11 @@ public record OrderView(
                         : null;
         var placedBy = order.checkout().placedBy();
         var conditions = order.state().conditions() == null ? null : order.conditions();
-        long vat = conditions == null ? 0 : VatRate.vatIn(order.total(), conditions.vatPercent());
+        long keptForBox = order.billing().keptForBox();
+        long vat =
+                conditions == null
+                        ? 0
+                        : PurchaseVat.includedIn(order.total(), conditions.vatPercent());
         return new OrderView(
                 order.id(),
                 order.status(),
@@ -211,7 +221,9 @@ public record OrderView(
                 order.bill().deliveryCost(),
                 order.total(),
                 vat == 0 ? null : vat,
-                order.billing().keptForBox() == 0 ? null : order.billing().keptForBox(),
+                TotalWith.of(order),
+                keptForBox == 0 ? null : keptForBox,
+                keptForBox == 0 ? null : order.total() - keptForBox,
                 order.deadline().paymentDueAt(),
                 order.deadline().graceEndsAt(),
                 (order.status().awaitsPayment() && order.deadline().hasLostTime())
@@ -254,6 +266,26 @@ public record OrderView(
                 OrderSaving.allOf(order),
                 OrderCase.allOf(order),
                 RequestedCase.allOf(order));
+    }
+
+    /// What an order costs once its customer has chosen how to receive it.
+    ///
+    /// @param pickup the total with pick-up, in minor units of the shop's currency
+    /// @param delivery the total with delivery at the order's rate, in minor units of the shop's
+    ///   currency. A delivery quote has the total for another zone
+    public record TotalWith(long pickup, long delivery) {
+
+        private static @Nullable TotalWith of(Order order) {
+            if (order.status() != OrderStatus.NOTPAYED || order.fulfilment() != null) {
+                return null;
+            }
+            var bill = order.bill();
+            long cost =
+                    order.conditions()
+                            .delivery()
+                            .costOf(bill.bottles(), order.billing().countedSubtotal());
+            return new TotalWith(bill.wines(), bill.wines() + cost);
+        }
     }
 
     /// An order's offline payment: at pick-up or by bank transfer.

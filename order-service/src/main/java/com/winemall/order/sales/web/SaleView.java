@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 /// @param ballot the rules and progress; ballots only
 /// @param now the server time, for countdowns that must not depend on the client's clock
 /// @param items the wines on offer
+/// @param totals what one, two and more units cost, up to the purchase limit or 24 units, in minor
+///   units of the shop's currency. They include the cost of the smallest domestic delivery if the
+///   shop offers no pick-up. Present for a release of one wine whose price is known
 @RecordBuilder
 public record SaleView(
         SaleId id,
@@ -56,7 +59,8 @@ public record SaleView(
         @Nullable String lotteryHash,
         @Nullable BallotView ballot,
         Instant now,
-        @Nullable List<SaleItem> items)
+        @Nullable List<SaleItem> items,
+        @Nullable List<Long> totals)
         implements SaleViewBuilder.With {
 
     /// The protection against bots and duplicate accounts; absent if there is none.
@@ -134,6 +138,7 @@ public record SaleView(
                 .reason(leading.reason)
                 .cancellationMessage(offer.cancellationMessage())
                 .ballot(ballot)
+                .totals(items.size() == 1 ? items.getFirst().totals : null)
                 .items(items.stream().map(SaleView::asItem).toList())
                 .build();
     }
@@ -200,6 +205,7 @@ public record SaleView(
                 lotteryHash,
                 null,
                 now,
+                null,
                 null);
     }
 
@@ -224,6 +230,7 @@ public record SaleView(
                 lotteryHash,
                 null,
                 now,
+                null,
                 null);
     }
 

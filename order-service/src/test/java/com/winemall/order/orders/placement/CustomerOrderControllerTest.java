@@ -25,10 +25,11 @@ class CustomerOrderControllerTest {
                 new CustomerOrderController(
                         null,
                         null,
-                        users,
-                        new TokenSeparationOfDuties(),
-                        new AgeCheck(() -> adultCheck),
-                        null,
+                        new StaffOrderFactory(
+                                users,
+                                new TokenSeparationOfDuties(),
+                                new AgeCheck(() -> adultCheck),
+                                null),
                         null,
                         null);
         var body =

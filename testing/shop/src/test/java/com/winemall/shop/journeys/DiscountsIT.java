@@ -4,6 +4,7 @@ import static com.winemall.shop.Shopper.atOnce;
 import static com.winemall.shop.Stock.available;
 import static com.winemall.shop.Wine.PRICE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.winemall.shop.Merchant;
 import com.winemall.shop.Order;
@@ -61,6 +62,84 @@ class DiscountsIT extends Journey {
         awaitRefund(paid - nine);
         assertThat(order.total()).isEqualTo(nine);
         order.customer().awaitEmails("ORDER_REFUNDED");
+    }
+
+    @Test
+    void
+            a_case_gets_the_better_of_its_price_and_the_discount_in_the_quote_the_order_and_a_refund() {
+        var red = merchant.addWine(9, Map.of("price", 29_000));
+        var white = merchant.addWine(9, Map.of("price", 25_000));
+        addRule(
+                Merchant.with(
+                        anyTwelveOf(red),
+                        Map.of(
+                                "percent",
+                                20,
+                                "minimumBottles",
+                                4,
+                                "wines",
+                                Map.of(
+                                        "types",
+                                        List.of(),
+                                        "productIds",
+                                        List.of(red.id(), white.id())))));
+        var caseId =
+                merchant.post(
+                                "/api/mixed-cases",
+                                Map.of(
+                                        "name",
+                                        Map.of("en", "Trio"),
+                                        "price",
+                                        75_000,
+                                        "parts",
+                                        List.of(red.line(2), white.line(1))))
+                        .get("id")
+                        .asString();
+        Map<String, Object> basket =
+                Map.of(
+                        "lines",
+                        List.of(red.line(3), white.line(1)),
+                        "cases",
+                        List.of(Map.of("caseId", caseId, "quantity", 1)));
+
+        var quote = shop.gateway().post("/api/price-quotes", null, basket).expect(200).body();
+        var order = shop.newShopper().order(red, 3, basket).pay();
+
+        assertThat(quote.at("/items/0/afterSaving").asLong()).isEqualTo(66_400);
+        assertThat(order.read().at("/items/0/casePrice").asLong()).isEqualTo(66_400);
+        assertThat(List.of(quote.get("total").asLong(), order.total())).containsOnly(89_600L);
+
+        order.customer()
+                .login()
+                .post(order.path() + "/cancellation", Map.of("lines", List.of(red.line(1))))
+                .expect(202);
+
+        awaitRefund(89_600 - 75_000);
+        assertThat(order.read().at("/items/0/casePrice").asLong()).isEqualTo(75_000);
+    }
+
+    @Test
+    void staff_are_quoted_what_the_order_for_a_customer_then_costs() {
+        var wine = merchant.addWine(12);
+        addRule(anyTwelveOf(wine));
+        var code =
+                merchant.addDiscountCode(
+                        1, Map.of("discount", Map.of("type", "PERCENT", "value", 7)));
+        var customer = "/api/customers/" + shop.newShopper().id();
+        var body = Map.of("lines", List.of(wine.line(12)), "promoCode", code);
+
+        var quote = merchant.post(customer + "/order-quotes", body);
+        var unknown =
+                merchant.post(
+                        customer + "/order-quotes",
+                        Map.of("lines", List.of(wine.line(12)), "promoCode", "NO-SUCH-CODE"));
+        var path = "/api/orders/" + merchant.post(customer + "/orders", body).get("id").asString();
+
+        long total = 12 * PRICE * 9 / 10 * 93 / 100;
+        assertThat(quote.get("total").asLong()).isEqualTo(total);
+        assertThat(unknown.get("promoCodeProblem").asString()).isEqualTo("UNKNOWN");
+        await().untilAsserted(() ->
+                assertThat(merchant.read(path).get("total").asLong()).isEqualTo(total));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core.billing;
 
+import com.winemall.contracts.Bottles;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.pricing.Bill;
@@ -31,6 +32,13 @@ public record AmountOwed(Bill bill, long deducted) {
                                                 it.status().isEnded()
                                                         ? 0
                                                         : it.billing().basis().deducted())));
+    }
+
+    /// Returns what a further order would add to the delivery cost of a box.
+    ///
+    /// @param subtotal the list price of its bottles, in minor units
+    public static long addedDelivery(List<Order> box, Bottles bottles, long subtotal) {
+        return Box.of(box).increaseBy(new UnitTotals(subtotal, bottles.count(), 0, 0));
     }
 
     /// For a paid order, this is its payment less all its refunds.

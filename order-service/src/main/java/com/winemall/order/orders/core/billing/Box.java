@@ -53,18 +53,18 @@ public record Box(OrderId first, DeliveryRate rate, List<BoxMember> members)
                                 switch (it.stage()) {
                                     case PAID ->
                                             billed(it, Objects.requireNonNull(shares.get(it.id())));
-                                    case UNPAID -> billed(it, increaseBy(it));
+                                    case UNPAID -> billed(it, increaseBy(it.keptTotals()));
                                     case FIXED -> it;
                                 }));
     }
 
     /// Returns what an unpaid order adds to the delivery of the box. If the shop could supply none
     /// of the paid bottles, the price of the smallest parcel still counts as paid.
-    private long increaseBy(BoxMember unpaid) {
+    long increaseBy(UnitTotals unpaid) {
         var kept = keptTotals();
         long covered =
                 kept.bottles() == 0 && kept.counted() > 0 ? rate.lowestPrice() : tariff(kept);
-        return Math.max(0, tariff(kept.plus(unpaid.keptTotals())) - covered);
+        return Math.max(0, tariff(kept.plus(unpaid)) - covered);
     }
 
     private static BoxMember billed(BoxMember member, long delivery) {

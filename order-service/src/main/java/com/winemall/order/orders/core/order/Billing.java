@@ -62,6 +62,16 @@ public record Billing(
                 (long) terms.minimumBottles() - takenOut.count(), 0, bill.bottles().count());
     }
 
+    /// Returns the subtotal that decides about free delivery, in which the units that the shop has
+    /// taken out still count.
+    public long countedSubtotal() {
+        return bill.subtotal()
+                + basis.lines().stream()
+                        .mapToLong(it ->
+                                bill.lineOf(it.productId()).withUnits(it.removedByShop()).amount())
+                        .sum();
+    }
+
     /// Returns whether units were taken out of the order that are not for sale again.
     public boolean hasWrittenOff() {
         return bill.lines().stream().anyMatch(line -> line.writtenOff() > 0);

@@ -33,6 +33,8 @@ public record Conditions(DeliveryRate delivery, VatRate vat, int withdrawalDays)
         return percent == null
                 ? null
                 : new PurchaseVat(
-                        percent, VatRate.vatIn(total, percent), vat.isExport() ? true : null);
+                        percent,
+                        PurchaseVat.includedIn(total, percent),
+                        vat.isExport() ? true : null);
     }
 }

@@ -3,7 +3,6 @@ package com.winemall.order.orders.core.pricing;
 import com.winemall.settings.delivery.DeliveryZone;
 import com.winemall.settings.sections.Vat;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 /// @param percent the rate as a percentage of the net price; null if the merchant had set none, and
 ///   0 for an export
 public record VatRate(@Nullable String zone, @Nullable BigDecimal percent, boolean isExport) {
-
-    private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
 
     /// @param day the day of the payment, in the shop's time zone
     public static VatRate ofShop(Vat shop, LocalDate day) {
@@ -49,17 +46,5 @@ public record VatRate(@Nullable String zone, @Nullable BigDecimal percent, boole
             return percent == null && other.percent == null;
         }
         return isExport == other.isExport && percent.compareTo(other.percent) == 0;
-    }
-
-    /// Returns the VAT that a gross amount includes.
-    ///
-    /// @param percent the VAT rate, as a percentage of the net price; null counts as 0
-    public static long vatIn(long gross, @Nullable BigDecimal percent) {
-        return percent == null
-                ? 0
-                : BigDecimal.valueOf(gross)
-                        .multiply(percent)
-                        .divide(HUNDRED.add(percent), 0, RoundingMode.HALF_UP)
-                        .longValueExact();
     }
 }

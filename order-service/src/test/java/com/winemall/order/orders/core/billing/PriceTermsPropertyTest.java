@@ -68,6 +68,22 @@ class PriceTermsPropertyTest {
         }
     }
 
+    @Test
+    void no_mixed_case_costs_more_than_its_bottles_would_as_singles() {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            var completed = someOrder(new Random(seed), true);
+            var terms = completed.priceTerms();
+            long saving = PriceTerms.sumOf(terms.savingsOn(completed.lines()));
+            for (var dissolved : terms.cases()) {
+                var others = terms.cases().stream().filter(it -> !it.equals(dissolved)).toList();
+
+                assertThat(PriceTerms.sumOf(terms.withCases(others).savingsOn(completed.lines())))
+                        .as("seed %d", seed)
+                        .isLessThanOrEqualTo(saving);
+            }
+        }
+    }
+
     private static Map<ProductId, Integer> unitsOf(List<PricedLine> lines) {
         return lines.stream()
                 .collect(Collectors.toMap(PricedLine::productId, PricedLine::quantity));

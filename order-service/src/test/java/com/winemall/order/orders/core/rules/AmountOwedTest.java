@@ -31,7 +31,6 @@ import com.winemall.order.orders.core.payments.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.pricing.AmountFor;
 import com.winemall.order.orders.core.pricing.BillingBasis;
 import com.winemall.order.orders.core.pricing.LineItem;
-import com.winemall.order.orders.core.pricing.VatRate;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.settings.sections.Vat;
 import java.math.BigDecimal;
@@ -340,7 +339,7 @@ class AmountOwedTest {
     }
 
     private static long vatOwed(StoredOrder alone) {
-        return VatRate.vatIn(owed(alone).amount(), alone.order.conditions().vatPercent());
+        return PurchaseVat.includedIn(owed(alone).amount(), alone.order.conditions().vatPercent());
     }
 
     private static AmountOwed owed(StoredOrder alone) {
