@@ -21,6 +21,8 @@ export type Problem = Omit<Api["Problem"], "errors"> & {
   cause?: string;
   /** The sales that conflict with a holiday. */
   sales?: { id: string; name: string }[];
+  /** The time of a count on the day of a POS file's row. */
+  countedAt?: string;
   /** The address of a login link that has no account yet. */
   email?: string;
   /** What recording a bank transfer would do, which staff have to accept first. */

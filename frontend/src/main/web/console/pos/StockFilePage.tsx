@@ -4,7 +4,7 @@ import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { Field } from "../../common/Field";
 import { number } from "../../common/format";
-import { call } from "../../common/session";
+import { call, problemOf } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { Board, Head, Table } from "../Board";
 import { FileImport, type ChosenFile } from "../FileImport";
@@ -15,10 +15,12 @@ import { useFirstRows } from "../stock/useFirstRows";
 import { text } from "../text";
 import { instantOf, thisDay } from "../timeInput";
 import { affectsCustomers, PosSaleSources } from "./PosSaleSources";
+import { isQuestion, StockFileQuestion, type Answers, type Question } from "./StockFileQuestion";
 
 type Result = Api["StockUpdateResult"];
 
 const KINDS = ["SALES", "DELIVERIES", "DIFFERENCES", "COUNT"] as const;
+type Kind = (typeof KINDS)[number];
 const words = text.pos.file;
 const TIMES = {
   SALES: "soldAt",
@@ -29,21 +31,23 @@ const TIMES = {
 
 /** Takes the sales, deliveries or count of a till's file, after a preview. */
 export function StockFilePage() {
-  const [kind, setKind] = useState<(typeof KINDS)[number]>();
+  const [kind, setKind] = useState<Kind>();
   // Only a preview that changes something can be confirmed.
   const [shown, setShown] = useState<{ result: Result; confirm?: () => Promise<void> }>();
+  const [question, setQuestion] = useState<Question>();
   const { isBusy, problem, run } = useAction();
   const reset = () => {
+    setQuestion(undefined);
     setShown(undefined);
     clearOutcome();
   };
 
-  const check = async (
-    { query, body, headers }: ChosenFile,
-    { at, day, reference }: Record<string, string>,
-  ) => {
+  const check = async (file: ChosenFile, inputs: Record<string, string>, answers: Answers = {}) => {
+    const { query, body, headers } = file;
+    const { at, day, reference } = inputs;
     const options = {
       ...query,
+      ...answers,
       kind: kind!,
       at: instantOf(at!),
       ...(day && { day }),
@@ -58,9 +62,17 @@ export function StockFilePage() {
       setShown({ result: await send(false) });
       showOutcome(words.done);
     };
-    const result = await send(true);
-    const isNew = result.wines.length > 0 || result.lines.some((it) => it.outcome === "RECORDED");
-    setShown(isNew ? { result, confirm } : { result });
+    try {
+      const result = await send(true);
+      const isNew = result.wines.length > 0 || result.lines.some((it) => it.outcome === "RECORDED");
+      setQuestion(undefined);
+      setShown(isNew ? { result, confirm } : { result });
+    } catch (error) {
+      const reason = problemOf(error);
+      if (!isQuestion(reason)) throw error;
+      setShown(undefined);
+      setQuestion({ reason, answer: (it) => check(file, inputs, { ...answers, ...it }) });
+    }
   };
   const confirm = shown?.confirm;
   const time = TIMES[kind ?? "SALES"];
@@ -76,18 +88,10 @@ export function StockFilePage() {
           action={check}
           onChange={reset}
           inputs={(mapped) =>
-            kind &&
-            kind !== "COUNT" && (
-              <Identity
-                key={kind}
-                isSales={kind === "SALES"}
-                hasReceipts={mapped.includes("receipt")}
-                onInput={reset}
-              />
-            )
+            kind && <Identity key={kind} kind={kind} mapped={mapped} onInput={reset} />
           }
           staysOpen
-          hasNextStep={!!confirm}
+          hasNextStep={!!confirm || !!question}
         >
           <fieldset class="stack">
             <legend>{words.kind}</legend>
@@ -118,6 +122,7 @@ export function StockFilePage() {
           />
         </FileImport>
       </Section>
+      {question && <StockFileQuestion key={question.reason.code} {...question} />}
       {shown && (
         <Section title={confirm ? words.preview : words.result}>
           <div class="stack">
@@ -143,22 +148,28 @@ export function StockFilePage() {
   );
 }
 
-type IdentityProps = { isSales: boolean; hasReceipts: boolean; onInput: () => void };
+type IdentityProps = { kind: Kind; mapped: string[]; onInput: () => void };
 
-/** Asks for what tells a corrected file from a new one, if its rows have no receipt numbers. */
-function Identity({ isSales, hasReceipts, onInput }: IdentityProps) {
+/** Asks for what tells a corrected file from a new one, as far as its columns do not. */
+function Identity({ kind, mapped, onInput }: IdentityProps) {
+  if (kind === "COUNT") {
+    const hasUnused = ["receipt", "date", "time"].some((it) => mapped.includes(it));
+    return hasUnused ? <p class="notice warning">{words.countHasOneTime}</p> : null;
+  }
+  const isSales = kind === "SALES";
+  const hasReceipts = mapped.includes("receipt");
   const hasDay = isSales && !hasReceipts;
   return (
     <>
-      {hasDay && (
+      {(hasDay || (isSales && !mapped.includes("date"))) && (
         <Field
           name="day"
           type="date"
-          label={words.day}
-          hint={words.dayHint}
+          label={hasDay ? words.day : words.optionalDay}
+          hint={hasDay ? words.dayHint : words.optionalDayHint}
           max={thisDay()}
           onInput={onInput}
-          required
+          required={hasDay}
         />
       )}
       <Field

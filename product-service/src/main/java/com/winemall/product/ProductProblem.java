@@ -26,6 +26,9 @@ public interface ProductProblem {
             new Problem("SALE_NOT_PLANNED", 409, "No such sale is planned or open for this wine");
     Problem TOO_MANY_PHOTOS = new Problem("TOO_MANY_PHOTOS", 409, "The wine has too many photos");
     Problem IMPORT_RUNNING = new Problem("IMPORT_RUNNING", 409, "Another wine import is running");
+    Problem DAY_HAS_FILE = new Problem("DAY_HAS_FILE", 409, "The day has another sales file");
+    Problem COUNTED_THAT_DAY =
+            new Problem("COUNTED_THAT_DAY", 409, "A wine was counted on the day of a row");
     Problem PRICE_CHANGE_NOT_FOUND =
             new Problem("PRICE_CHANGE_NOT_FOUND", 404, "Price change not found");
     Problem PRICE_CHANGE_NOT_APPLIED =

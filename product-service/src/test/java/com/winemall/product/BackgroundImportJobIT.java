@@ -215,6 +215,25 @@ class BackgroundImportJobIT {
     }
 
     @Test
+    void a_file_of_skus_and_prices_completes_a_draft_which_keeps_its_stock_and_photos() {
+        var sku = UUID.randomUUID();
+        var file =
+                "SKU,Name,Producer,Type,Country,Vintage,Stock,Images\n%s,Merle,%s,Red,France,2019,6,label.png"
+                        .formatted(sku, producer);
+        imports.awaitEnd(imports.start("?guided=true", file.getBytes(UTF_8)));
+        var prices = "SKU,Price\n%s,9000\nnot-ours,7000".formatted(sku).getBytes(UTF_8);
+
+        var job = imports.awaitEnd(imports.start(guidedAnswers(prices), prices));
+
+        assertThat(counts(job)).isEqualTo("1 0 0 1");
+        assertThat(job.path("photos").asInt()).isOne();
+        assertThat(stocks()).containsExactly("2019 6");
+        assertThat(drafts()).isEmpty();
+        assertThat(imports.get("/jobs/" + job.path("id").asString() + "/remarks").toString())
+                .contains("UNKNOWN_NUMBER", "not-ours");
+    }
+
+    @Test
     void a_draft_does_not_double_a_wine_and_ends_when_it_is_discarded_or_undone() {
         var file =
                 "Name,Producer,Vintage\nMerle,%1$s,2019\nGrive,%1$s,2019"

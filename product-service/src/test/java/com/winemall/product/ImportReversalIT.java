@@ -192,6 +192,32 @@ class ImportReversalIT {
     }
 
     @Test
+    void a_new_wine_in_a_mixed_case_stays_and_is_listed() {
+        var id = imported("", list(2, 9_000));
+        var wine = added().getFirst();
+        var parts = List.of(Map.of("productId", wine.value(), "quantity", 2));
+        http.post()
+                .uri("/api/mixed-cases")
+                .header("Authorization", "Bearer " + admin)
+                .body(
+                        Map.of(
+                                "name",
+                                Map.of("en", "Pair", "ko", "세트"),
+                                "price",
+                                15_000,
+                                "parts",
+                                parts))
+                .exchange()
+                .expectStatus()
+                .isCreated();
+
+        assertThat(undo(id)).isEqualTo("1 undone, 1 kept");
+
+        assertThat(reasons(id)).containsExactly("IN_MIXED_CASE");
+        assertThat(added()).containsExactly(wine);
+    }
+
+    @Test
     void a_wine_does_not_get_back_a_number_that_another_one_has_now() {
         var sku = UUID.randomUUID().toString();
         var id = imported("", "id,sku\n%s,%s-2".formatted(wines.add(Map.of("sku", sku)), sku));

@@ -153,7 +153,7 @@ class BackgroundImportJob implements PollingJob {
                 .param("now", now)
                 .param("endedAt", steps.isEmpty() ? now : null)
                 .update();
-        incomplete.replace(id, planned, addresses);
+        var ofWines = new LinkedHashMap<>(incomplete.replace(id, planned, addresses));
         int number = 0;
         for (var batch : ImportWriter.batches(steps)) {
             jdbc.sql(
@@ -164,7 +164,6 @@ class BackgroundImportJob implements PollingJob {
                     .update();
         }
         // The photos of an incomplete draft wait with it.
-        var ofWines = new LinkedHashMap<>(addresses);
         planned.stream()
                 .filter(row -> row.outcome() == Outcome.INCOMPLETE)
                 .forEach(row -> ofWines.remove(Objects.requireNonNull(row.step()).id()));

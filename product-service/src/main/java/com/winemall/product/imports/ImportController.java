@@ -249,6 +249,8 @@ class ImportController {
                     - `LOST_LETTERS`: the cell has the replacement character U+FFFD.
                     - `UNKNOWN_ID`, `AMBIGUOUS`, `DUPLICATE`: no wine has the ID, several wines
                       match, or an earlier row, whose number is in `value`, describes the same wine.
+                    - `UNKNOWN_NUMBER`: the row has no name, and no wine or draft has its SKU, barcode
+                      or LWIN, which is in `value`.
                     - `OTHER_WINE`, `WINE_IN_USE`: the row would turn a wine into another one. In a
                       row without an ID, another name, producer or type is enough for that.
                     - `CHANGED_MEANWHILE`: the wine was deleted, or its `sku` was taken, while the

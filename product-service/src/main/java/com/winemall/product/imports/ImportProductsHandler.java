@@ -5,8 +5,10 @@ import com.winemall.product.imports.columns.WineList;
 import com.winemall.product.imports.plan.ImportPlan;
 import com.winemall.product.imports.plan.ImportResult;
 import com.winemall.product.imports.plan.ImportRules;
+import com.winemall.product.imports.plan.IncompleteWine;
 import com.winemall.product.imports.plan.PhotoColumn;
 import com.winemall.product.imports.plan.PlannedRow;
+import com.winemall.product.imports.sheet.ImportMode;
 import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.product.imports.sheet.RemarkedRow;
 import com.winemall.starter.IdGenerator;
@@ -25,6 +27,7 @@ import org.springframework.transaction.annotation.Transactional;
 class ImportProductsHandler {
 
     private final ProductSheet sheet;
+    private final IncompleteWineRepository drafts;
     private final ImportRules rules;
     private final ImportWriter writer;
     private final BackgroundImportJob jobs;
@@ -32,11 +35,13 @@ class ImportProductsHandler {
 
     ImportProductsHandler(
             ProductSheet sheet,
+            IncompleteWineRepository drafts,
             ImportRules rules,
             ImportWriter writer,
             BackgroundImportJob jobs,
             IdGenerator ids) {
         this.sheet = sheet;
+        this.drafts = drafts;
         this.rules = rules;
         this.writer = writer;
         this.jobs = jobs;
@@ -45,7 +50,10 @@ class ImportProductsHandler {
 
     /// Returns what each row would do now. It locks and stores nothing.
     public List<PlannedRow> plan(WineList list) {
-        return ImportPlan.of(list, sheet.knownWines(), rules, ids);
+        // An integration's import would publish a draft that nobody has reviewed.
+        List<IncompleteWine> open =
+                list.mode() == ImportMode.ALL_OR_NOTHING ? List.of() : drafts.all();
+        return ImportPlan.of(list, sheet.knownWines(), open, rules, ids);
     }
 
     /// @throws ProblemException `IMPORT_RUNNING`

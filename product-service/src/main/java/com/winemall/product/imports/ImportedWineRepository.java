@@ -136,10 +136,13 @@ class ImportedWineRepository {
                               select product_id, 2, 'IN_SALE' from wine join stock_allotment using (product_id)
                               where state = 'OPEN' or created_at >= stored_at
                               union all
-                              select product_id, 3, 'STOCK_CHANGED' from wine join stock_movement using (product_id)
+                              select product_id, 3, 'IN_MIXED_CASE' from wine
+                              join mixed_case on parts @> jsonb_build_array(jsonb_build_object('productId', product_id))
+                              union all
+                              select product_id, 4, 'STOCK_CHANGED' from wine join stock_movement using (product_id)
                               where kind <> 'INITIAL'
                               union all
-                              select product_id, 4, 'EDITED' from wine join uploaded_photo using (product_id)
+                              select product_id, 5, 'EDITED' from wine join uploaded_photo using (product_id)
                              ) used (product_id, rank, reason)
                         order by product_id, rank
                         """)

@@ -3,16 +3,20 @@ package com.winemall.product.imports;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.ProductId;
+import com.winemall.product.imports.plan.ImportStep;
 import com.winemall.product.imports.plan.IncompleteWine;
 import com.winemall.product.imports.plan.PlannedRow;
 import com.winemall.product.imports.plan.PlannedRow.Outcome;
 import com.winemall.starter.database.jdbc.RecordMapper;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
@@ -31,18 +35,34 @@ class IncompleteWineRepository {
 
     /// Adds the drafts of a list, and deletes the earlier drafts of its wines, so that the same or
     /// a corrected file leaves none twice.
-    void replace(UUID importId, List<PlannedRow> planned, Map<ProductId, List<String>> photos) {
+    ///
+    /// @param ofRows the addresses of the photos that the list names
+    /// @return those addresses, and the ones of the drafts that the list completes
+    Map<ProductId, List<String>> replace(
+            UUID importId, List<PlannedRow> planned, Map<ProductId, List<String>> ofRows) {
         var byName =
                 planned.stream()
                         .filter(it -> it.outcome() != Outcome.SKIPPED)
                         .collect(Collectors.groupingBy(it -> it.after("name")));
-        delete(
-                first(Integer.MAX_VALUE).stream()
-                        .filter(draft ->
-                                byName.getOrDefault(draft.cell("name"), List.of()).stream()
-                                        .anyMatch(draft::isReplacedBy))
-                        .map(draft -> draft.step().id())
-                        .toList());
+        var ids =
+                planned.stream()
+                        .flatMap(it -> Stream.ofNullable(it.step()))
+                        .map(ImportStep::id)
+                        .collect(Collectors.toSet());
+        var photos = new LinkedHashMap<>(ofRows);
+        List<ProductId> ended = new ArrayList<>();
+        for (var draft : all()) {
+            var id = draft.step().id();
+            if (ids.contains(id) && !draft.photos().isEmpty()) {
+                photos.putIfAbsent(id, draft.photos());
+            }
+            if (ids.contains(id)
+                    || byName.getOrDefault(draft.cell("name"), List.of()).stream()
+                            .anyMatch(draft::isReplacedBy)) {
+                ended.add(id);
+            }
+        }
+        delete(ended);
         save(
                 planned.stream()
                         .filter(it -> it.outcome() == Outcome.INCOMPLETE)
@@ -55,6 +75,7 @@ class IncompleteWineRepository {
                                     photos.getOrDefault(step.id(), List.of()));
                         })
                         .toList());
+        return photos;
     }
 
     void save(List<IncompleteWine> drafts) {
@@ -73,6 +94,10 @@ class IncompleteWineRepository {
                 .param("photos", texts(drafts, it -> json.writeValueAsString(it.photos())))
                 .param("remarks", texts(drafts, it -> json.writeValueAsString(it.remarks())))
                 .update();
+    }
+
+    List<IncompleteWine> all() {
+        return first(Integer.MAX_VALUE);
     }
 
     /// Returns the drafts in the order of their files.

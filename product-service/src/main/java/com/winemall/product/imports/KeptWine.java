@@ -14,6 +14,8 @@ record KeptWine(ProductId id, String title, Reason reason, List<String> fields) 
     enum Reason {
         ORDERED,
         IN_SALE,
+        /// A new wine is part of a mixed case, which would be archived without it.
+        IN_MIXED_CASE,
         /// Staff or a later import have changed the wine, or a new wine has got a photo.
         EDITED,
         /// Bottles of a new wine were received or written off.

@@ -1,12 +1,9 @@
 package com.winemall.product.pos;
 
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
-/// Identifies a receipt even after a spreadsheet has saved its file again, which drops leading
-/// zeros and seconds, or writes `1001` as `1001.0`.
+/// A receipt's number even after a spreadsheet has saved its file again, which drops leading zeros,
+/// or writes `1001` as `1001.0`.
 final class ReceiptKey {
 
     private static final Pattern WHOLE_NUMBER = Pattern.compile("^0*(\\d+)(?:[.,]00?)?$");
@@ -14,9 +11,8 @@ final class ReceiptKey {
 
     private ReceiptKey() {}
 
-    static String of(String receipt, @Nullable Instant soldAt) {
-        var number = WHOLE_NUMBER.matcher(receipt).replaceFirst("$1");
-        return soldAt == null ? number : number + " " + soldAt.truncatedTo(ChronoUnit.MINUTES);
+    static String of(String receipt) {
+        return WHOLE_NUMBER.matcher(receipt).replaceFirst("$1");
     }
 
     /// Whether digits are lost, as in `2.02603E+11`, so that the receipt cannot be identified.

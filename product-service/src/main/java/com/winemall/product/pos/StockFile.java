@@ -4,17 +4,13 @@ import com.winemall.product.pos.UnreadableCell.Cause;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
-import com.winemall.spreadsheets.cells.DateReader;
 import com.winemall.spreadsheets.cells.NumberReader;
-import com.winemall.spreadsheets.cells.TimeReader;
+import com.winemall.starter.web.ProblemException;
 import java.time.Instant;
 import java.time.ZonedDateTime;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /// Reads the rows of a POS export.
 final class StockFile {
@@ -33,66 +29,65 @@ final class StockFile {
 
     static final int REFERENCE_MAX = 100;
 
-    /// The fields that make up a row. `date` only completes a `time` that has no date.
+    /// The fields that make up a row. A footer may have a text in the column of dates.
     private static final List<String> CONTENT =
             List.of("sku", "barcode", "quantity", "receipt", "time");
 
     private StockFile() {}
 
+    /// @throws ProblemException `INVALID_REQUEST` if a column is mapped that a count cannot use
     static List<UpdateLine> count(MappedFile file, Instant at) {
-        return rowsOf(file).stream()
-                .map(row -> line(row, 1, at.toString(), null, at, null))
-                .toList();
+        if (Stream.of("receipt", "time", "date").anyMatch(file::has)) {
+            throw ProblemException.invalid(
+                    "columns",
+                    "must not include receipt, time or date for a count, whose time is the parameter at");
+        }
+        return rowsOf(file).stream().map(row -> line(row, 1, at.toString(), at)).toList();
     }
 
-    /// A row's time is part of its reference, because many POS systems number their receipts anew
-    /// each day.
+    /// A row's day or time is part of its reference, because many POS systems number their receipts
+    /// anew each day.
     ///
     /// @param sign the quantity multiplier: -1 if the file lists sold units as positive numbers
-    /// @param reference the reference for rows without a receipt
-    /// @param at the default for rows without a time
+    /// @param at the time of the whole file
     /// @param now the current time in the shop's zone
     /// @param country the shop's country, whose order of day and month its POS is likely to use
     static List<UpdateLine> differences(
             MappedFile file,
             int sign,
-            String reference,
+            Upload upload,
             Instant at,
             ZonedDateTime now,
             String country) {
         var rows = rowsOf(file);
-        // The clock of a POS may be fast, or in another zone.
-        var dates =
-                DateReader.ofRecentColumn(
-                        rows.stream().map(StockFile::dateAndTime).distinct().toList(),
-                        now.toLocalDate().plusDays(1),
-                        country);
-        List<UpdateLine> lines = new ArrayList<>();
-        Map<String, Optional<Instant>> times = new HashMap<>();
-        for (var row : rows) {
-            var receipt = row.get("receipt");
-            var written = dateAndTime(row);
-            var time =
-                    times.computeIfAbsent(
-                            written,
-                            it ->
-                                    TimeReader.find(it)
-                                            .flatMap(_ -> dates.instant(it, now.getZone())));
-            UnreadableCell unreadable = null;
-            if (receipt.length() > REFERENCE_MAX || ReceiptKey.isRounded(receipt)) {
-                unreadable = UnreadableCell.of(Cause.RECEIPT, receipt);
-            } else if (time.isEmpty() && !written.isEmpty()) {
-                unreadable =
-                        UnreadableCell.of(
-                                dates.isAmbiguous(written) ? Cause.AMBIGUOUS_DATE : Cause.TIME,
-                                written);
-            }
-            var ofRow =
-                    (receipt.isEmpty() ? reference : receipt) + time.map(it -> " " + it).orElse("");
-            var key = receipt.isEmpty() ? null : ReceiptKey.of(receipt, time.orElse(null));
-            lines.add(line(row, sign, ofRow, key, time.orElse(at), unreadable));
-        }
-        return lines;
+        var times = new TimeColumns(rows, upload.day(), now, country);
+        return rows.stream().map(row -> difference(row, sign, upload, at, times)).toList();
+    }
+
+    private static UpdateLine difference(
+            MappedFile.Row row, int sign, Upload upload, Instant at, TimeColumns times) {
+        var receipt = row.get("receipt");
+        var reading = times.read(row);
+        var period = reading.period();
+        boolean isOfSalesDay = receipt.isEmpty() && upload.day() != null;
+        var name = receipt.isEmpty() ? upload.name() : receipt;
+        // The name of a sales day has its date already.
+        boolean needsPeriod = !isOfSalesDay || !Objects.equals(period, times.ofFile());
+        var line =
+                line(
+                        row,
+                        sign,
+                        period != null && needsPeriod ? name + " " + period.text() : name,
+                        period == null ? at : period.time(at));
+        var unreadable =
+                receipt.length() > REFERENCE_MAX || ReceiptKey.isRounded(receipt)
+                        ? UnreadableCell.of(Cause.RECEIPT, receipt)
+                        : reading.unreadable();
+        return line.with()
+                .receiptKey(isOfSalesDay ? null : ReceiptKey.of(name))
+                .period(period)
+                .unreadable(line.unreadable() == null ? unreadable : line.unreadable())
+                .build();
     }
 
     /// Whether only a day or a reference can tell if the file was imported before.
@@ -109,29 +104,13 @@ final class StockFile {
                 .toList();
     }
 
-    private static String dateAndTime(MappedFile.Row row) {
-        var time = row.get("time");
-        return TimeReader.isAtStartOf(time) ? (row.get("date") + " " + time).strip() : time;
-    }
-
-    private static UpdateLine line(
-            MappedFile.Row row,
-            int sign,
-            String reference,
-            @Nullable String receiptKey,
-            Instant at,
-            @Nullable UnreadableCell other) {
+    private static UpdateLine line(MappedFile.Row row, int sign, String reference, Instant at) {
         var wine = new WineNumber(null, row.get("sku"), row.get("barcode"));
         var quantity = NumberReader.wholeNumber(row.get("quantity"));
-        var unreadable =
-                quantity.isEmpty() ? UnreadableCell.of(Cause.QUANTITY, row.get("quantity")) : other;
-        return new UpdateLine(
-                row.number(),
-                wine,
-                sign * quantity.orElse(0),
-                reference,
-                receiptKey,
-                at,
-                unreadable);
+        return UpdateLine.undated(row.number(), wine, sign * quantity.orElse(0), reference, at)
+                .withUnreadable(
+                        quantity.isEmpty()
+                                ? UnreadableCell.of(Cause.QUANTITY, row.get("quantity"))
+                                : null);
     }
 }

@@ -3,7 +3,6 @@ package com.winemall.product.pos;
 import com.winemall.product.pos.StockUpdateResult.Outcome;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -36,13 +35,10 @@ record StockReport(String reference, @Nullable String receiptKey, int quantity, 
                                 first.at().isAfter(now) ? now : first.at()));
     }
 
-    /// @param recorded the quantities that are recorded for the wine, by reference
+    /// Returns the outcome of a report that is not recorded yet.
+    ///
     /// @param countedAt the time of the wine's latest count
-    Outcome outcome(Map<String, Integer> recorded, @Nullable Instant countedAt) {
-        var before = recorded.get(reference);
-        if (before != null) {
-            return before == quantity ? Outcome.ALREADY_RECORDED : Outcome.CONFLICT;
-        }
+    Outcome outcome(@Nullable Instant countedAt) {
         return countedAt == null || at.isAfter(countedAt) ? Outcome.RECORDED : Outcome.SUPERSEDED;
     }
 }

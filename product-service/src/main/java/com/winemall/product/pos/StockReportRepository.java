@@ -60,68 +60,81 @@ class StockReportRepository {
                         .list());
     }
 
-    /// Locks the stock of the wines, so that two reports of one reference cannot both be new, and
-    /// reads what is recorded about their lines. It leaves out a wine that has just been deleted.
-    Map<ProductId, Recorded> lockAndRead(
-            Map<ProductId, List<UpdateLine>> lines, UpdateKind kind, @Nullable SalesDay day) {
-        if (lines.size() == UpdateStockHandler.WINES_PER_BATCH) {
+    /// Locks the stock of the wines, so that two reports of one reference cannot both be new.
+    ///
+    /// @return the wines without those that have just been deleted
+    Set<ProductId> lock(Set<ProductId> wines) {
+        if (wines.size() == UpdateStockHandler.WINES_PER_BATCH) {
             QueryPlans.discard(jdbc);
         }
-        var wines = texts(lines.keySet(), ProductId::value);
-        var locked =
-                jdbc.sql(
-                                "select product_id from stock where product_id = any(:wines::uuid[]) order by 1 for update")
-                        .param("wines", wines)
-                        .query(RecordMapper.column(ProductId.class))
-                        .list();
-        var quantities = quantities(lines, kind);
-        var counts = countedAt(wines);
-        Map<ProductId, List<SalesDay.Total>> totals = day == null ? Map.of() : totals(wines, day);
-        return locked.stream()
+        return jdbc.sql(
+                        "select product_id from stock where product_id = any(:wines::uuid[]) order by 1 for update")
+                .param("wines", texts(wines, ProductId::value))
+                .query(RecordMapper.column(ProductId.class))
+                .set();
+    }
+
+    /// Reads what is recorded about the lines of each wine.
+    Map<ProductId, RecordedReports> read(
+            Map<ProductId, List<UpdateLine>> lines, UpdateKind kind, @Nullable SalesDay day) {
+        var reports = reportsLike(lines, kind);
+        var counts = countedAt(lines.keySet());
+        Map<ProductId, List<SalesDay.Total>> totals =
+                day == null ? Map.of() : totals(lines.keySet(), day);
+        return lines.keySet().stream()
                 .collect(
                         Collectors.toMap(
                                 wine -> wine,
                                 wine ->
-                                        new Recorded(
-                                                quantities.getOrDefault(wine, Map.of()),
+                                        new RecordedReports(
+                                                reports.getOrDefault(wine, List.of()),
                                                 totals.getOrDefault(wine, List.of()),
                                                 counts.get(wine))));
     }
 
-    /// @param quantities the quantities by reference
-    /// @param totals the totals of the update's day
-    /// @param countedAt the time of the wine's latest count
-    record Recorded(
-            Map<String, Integer> quantities,
-            List<SalesDay.Total> totals,
-            @Nullable Instant countedAt) {}
-
-    /// A line without a report of its reference is compared with those of its [ReceiptKey].
-    private Map<ProductId, Map<String, Integer>> quantities(
+    /// Returns the reports that have the reference of a line, or its [ReceiptKey] and are not days
+    /// older.
+    private Map<ProductId, List<StockReport>> reportsLike(
             Map<ProductId, List<UpdateLine>> lines, UpdateKind kind) {
         var wanted = flattened(lines);
-        Map<ProductId, Map<String, Integer>> quantities = new HashMap<>();
-        jdbc.sql(
-                        """
-                        select wanted.product_id, wanted.reference, coalesce(same.quantity, alike.quantity) as quantity
-                        from unnest(:wines::uuid[], :references::text[], :keys::text[]) as wanted (product_id, reference, receipt_key)
-                        left join stock_report same
-                            on (same.product_id, same.kind, same.reference) = (wanted.product_id, :kind, wanted.reference),
-                        lateral (select sum(quantity)::integer as quantity from stock_report
-                                 where same.quantity is null
-                                   and product_id = wanted.product_id and receipt_key = wanted.receipt_key) alike
-                        where coalesce(same.quantity, alike.quantity) is not null
-                        """)
-                .param("wines", texts(wanted, Map.Entry::getKey))
-                .param("references", texts(wanted, it -> it.getValue().reference()))
-                .param("keys", texts(wanted, it -> it.getValue().receiptKey()))
-                .param("kind", kind.stored())
-                .query(row -> {
-                    quantities
-                            .computeIfAbsent(wineOf(row), _ -> new HashMap<>())
-                            .put(row.getString("reference"), row.getInt("quantity"));
-                });
-        return quantities;
+        return byWine(
+                jdbc.sql(
+                                """
+                                with wanted as (
+                                    select * from unnest(:wines::uuid[], :references::text[], :keys::text[], :times::timestamptz[])
+                                                  as line (product_id, reference, receipt_key, since))
+                                select product_id, reference, report.receipt_key, quantity, at
+                                from wanted join stock_report report using (product_id, reference)
+                                where kind = :kind
+                                union
+                                select product_id, reference, receipt_key, quantity, at
+                                from (select product_id, receipt_key, min(coalesce(since, '-infinity')) as since
+                                      from wanted group by 1, 2) receipt
+                                join stock_report using (product_id, receipt_key)
+                                where at > since - interval '2 days'
+                                """)
+                        .param("wines", texts(wanted, Map.Entry::getKey))
+                        .param("references", texts(wanted, it -> it.getValue().reference()))
+                        .param("keys", texts(wanted, it -> it.getValue().receiptKey()))
+                        .param("times", texts(wanted, it -> since(it.getValue())))
+                        .param("kind", kind.stored()),
+                StockReport.class);
+    }
+
+    /// PostgreSQL cannot read every year that a mistyped date may have.
+    private static @Nullable Instant since(UpdateLine line) {
+        var period = line.period();
+        return period == null || period.from().isBefore(Instant.EPOCH) ? null : period.from();
+    }
+
+    private static <T extends Record> Map<ProductId, List<T>> byWine(
+            JdbcClient.StatementSpec query, Class<T> type) {
+        var mapper = RecordMapper.of(type);
+        return query
+                .query((row, number) -> Map.entry(wineOf(row), mapper.mapRow(row, number)))
+                .list()
+                .stream()
+                .collect(groupingBy(Map.Entry::getKey, mapping(Map.Entry::getValue, toList())));
     }
 
     private static <T> List<Map.Entry<ProductId, T>> flattened(Map<ProductId, List<T>> byWine) {
@@ -142,30 +155,47 @@ class StockReportRepository {
                 .list();
     }
 
-    private Map<ProductId, List<SalesDay.Total>> totals(@Nullable String[] wines, SalesDay day) {
-        var mapper = RecordMapper.of(SalesDay.Total.class);
-        return jdbc
-                .sql(
-                        """
-                        select product_id, regexp_replace(reference, '#[0-9]+$', '') as reference,
-                               sum(quantity)::integer as quantity, max(at) as at, count(*)::integer as revisions
-                        from stock_report
-                        where product_id = any(:wines::uuid[]) and kind = 'DIFFERENCES' and starts_with(reference, :day)
-                        group by 1, 2
-                        """)
-                .param("wines", wines)
-                .param("day", day.prefix())
-                .query((row, number) -> Map.entry(wineOf(row), mapper.mapRow(row, number)))
-                .list()
-                .stream()
-                .collect(groupingBy(Map.Entry::getKey, mapping(Map.Entry::getValue, toList())));
+    private Map<ProductId, List<SalesDay.Total>> totals(Set<ProductId> wines, SalesDay day) {
+        return byWine(
+                jdbc.sql(
+                                """
+                                select product_id, regexp_replace(reference, '#[0-9]+$', '') as reference,
+                                       sum(quantity)::integer as quantity, max(at) as at, count(*)::integer as revisions
+                                from stock_report
+                                where product_id = any(:wines::uuid[]) and kind = 'DIFFERENCES' and starts_with(reference, :day)
+                                group by 1, 2
+                                """)
+                        .param("wines", texts(wines, ProductId::value))
+                        .param("day", day.prefix()),
+                SalesDay.Total.class);
     }
 
-    private Map<ProductId, Instant> countedAt(@Nullable String[] wines) {
+    /// Returns the sum of each wine's reports whose references are this name, followed by nothing
+    /// but a time and a revision.
+    List<FileTotal> totalsNamed(String name) {
+        return jdbc.sql(
+                        """
+                        select product_id, sum(quantity) as quantity, max(at) as at
+                        from stock_report
+                        where kind = 'DIFFERENCES' and starts_with(reference, :name)
+                          and substr(reference, length(:name) + 1) ~ '^( [0-9]{4}-[^ #]+)?(#[0-9]+)?$'
+                        group by 1
+                        having sum(quantity) <> 0
+                        """)
+                .param("name", name)
+                .query(RecordMapper.of(FileTotal.class))
+                .list();
+    }
+
+    /// @param at the time of the latest units
+    record FileTotal(ProductId productId, long quantity, Instant at) {}
+
+    /// Returns the time of the latest count of each wine that has one.
+    Map<ProductId, Instant> countedAt(Set<ProductId> wines) {
         Map<ProductId, Instant> times = new HashMap<>();
         jdbc.sql(
                         "select product_id, at from stock_report where product_id = any(:wines::uuid[]) and kind = 'COUNT'")
-                .param("wines", wines)
+                .param("wines", texts(wines, ProductId::value))
                 .query(row -> {
                     times.put(wineOf(row), row.getTimestamp("at").toInstant());
                 });

@@ -5,8 +5,8 @@ import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.spreadsheets.FilePreview;
-import com.winemall.spreadsheets.MappedFile;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.heavy.HeavyWork;
 import com.winemall.starter.web.heavy.Workload;
@@ -24,10 +24,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -89,16 +87,11 @@ class StockUpdateController {
         List<UpdateLine> lines = new ArrayList<>();
         for (var line : body.lines()) {
             lines.add(
-                    new UpdateLine(
-                            lines.size() + 1,
-                            line.wine(),
-                            line.quantity(),
-                            reference,
-                            null,
-                            at,
-                            null));
+                    UpdateLine.undated(
+                            lines.size() + 1, line.wine(), line.quantity(), reference, at));
         }
-        return updating.handle(new UpdateStock(body.kind(), lines, caller.name(), preview, null));
+        return updating.handle(
+                new UpdateStock(body.kind(), lines, caller.name(), preview, Upload.NONE));
     }
 
     @Operation(
@@ -120,12 +113,16 @@ class StockUpdateController {
 
     /// @param kind the meaning of the quantities: units sold (`SALES`), signed adjustments
     ///   (`DIFFERENCES`), units received (`DELIVERIES`) or a stocktake (`COUNT`)
-    /// @param at the time of the count, or of rows without their own time; by default now, or the
-    ///   end of `day`
-    /// @param day the sales day of rows without a receipt number. The file replaces an earlier one
-    ///   with the same `day` and `reference`. Only for `SALES` and `DIFFERENCES`
+    /// @param at the time of the count, or of rows without their own time; by default now. A row
+    ///   whose date is another day counts as sold at the end of that day
+    /// @param day the sales day of rows without a date. Only for `SALES` and `DIFFERENCES`
     /// @param reference the deduplication reference for rows without a receipt number, which need
     ///   it or a `day`. With a `day`, it distinguishes the files of several registers
+    /// @param earlierFile whether a file without receipt numbers replaces the other files of its
+    ///   `day` and `reference` (`REPLACE`), or counts beside them (`ADD`). With a `reference`, the
+    ///   default is `REPLACE`
+    /// @param dayOfCount whether rows with a date but no time came `BEFORE` or `AFTER` a count of
+    ///   their wine on that day
     /// @param preview whether to return the result without changing stock
     @Operation(
             summary = "Import a stock file",
@@ -135,6 +132,7 @@ class StockUpdateController {
                     See `docs/how-to/integrations.md` for the format.
                     """)
     @RolesAllowed("CELLAR")
+    @ProblemCodes({"409 DAY_HAS_FILE", "409 COUNTED_THAT_DAY"})
     @HeavyWork(Workload.IMPORT)
     @PostMapping(path = "/files", consumes = FILE)
     StockUpdateResult file(
@@ -145,10 +143,12 @@ class StockUpdateController {
             @RequestParam(required = false) @Nullable Instant at,
             @RequestParam(required = false) @Nullable LocalDate day,
             @RequestParam(required = false) @Nullable String reference,
+            @RequestParam(required = false) Upload.@Nullable EarlierFile earlierFile,
+            @RequestParam(required = false) Upload.@Nullable DayOfCount dayOfCount,
             @RequestParam(defaultValue = "false") boolean preview,
             @RequestBody byte[] file) {
         KnownParameters.require(
-                request, ColumnChoice.parametersAnd("kind", "at", "day", "reference", "preview"));
+                request, ColumnChoice.parametersAnd("kind", "at", "day", "reference", "earlierFile", "dayOfCount", "preview"));
         var meaning =
                 switch (kind) {
                     case SALES, DIFFERENCES -> UpdateKind.DIFFERENCES;
@@ -163,23 +163,21 @@ class StockUpdateController {
         var region = settings.get().region();
         var now = clock.instant().atZone(region.zone());
         var name = reference == null || reference.isBlank() ? "" : reference;
-        var salesDay = salesDay(mapped, meaning, day, name, now.toLocalDate());
-        if (at == null && day != null) {
-            var end = day.atTime(LocalTime.MAX).atZone(region.zone()).toInstant();
-            time = Collections.min(List.of(time, end.truncatedTo(ChronoUnit.SECONDS)));
-        }
+        var upload =
+                new Upload(day, name, !StockFile.lacksReceipts(mapped), earlierFile, dayOfCount);
+        requireIdentity(upload, meaning, now.toLocalDate());
         var lines =
                 kind == FileKind.COUNT
                         ? StockFile.count(mapped, time)
                         : StockFile.differences(
                                 mapped,
                                 kind == FileKind.SALES ? -1 : 1,
-                                salesDay == null ? name : salesDay.prefix(),
+                                upload,
                                 time,
                                 now,
                                 region.country());
         var result =
-                updating.handle(new UpdateStock(meaning, lines, caller.name(), preview, salesDay));
+                updating.handle(new UpdateStock(meaning, lines, caller.name(), preview, upload));
         if (!preview) {
             choices.save(mapped);
         }
@@ -187,14 +185,9 @@ class StockUpdateController {
     }
 
     /// The content cannot identify a file: a corrected one differs, and two days may be equal.
-    ///
-    /// @return null if the receipts, the reference or the time of a count identify all rows
-    private static @Nullable SalesDay salesDay(
-            MappedFile file,
-            UpdateKind kind,
-            @Nullable LocalDate day,
-            String reference,
-            LocalDate today) {
+    private static void requireIdentity(Upload upload, UpdateKind kind, LocalDate today) {
+        var day = upload.day();
+        var reference = upload.reference();
         if (day != null && kind != UpdateKind.DIFFERENCES) {
             throw ProblemException.invalid("day", "is only for SALES and DIFFERENCES");
         }
@@ -205,10 +198,13 @@ class StockUpdateController {
             throw ProblemException.invalid(
                     "reference", "must have at most " + StockFile.REFERENCE_MAX + " characters");
         }
-        if (kind == UpdateKind.COUNT || !StockFile.lacksReceipts(file)) {
-            return null;
+        if (day == null && upload.earlierFile() != null) {
+            throw ProblemException.invalid("earlierFile", "is only for a file with a day");
         }
-        if (day == null && reference.isEmpty()) {
+        if (kind != UpdateKind.COUNT
+                && !upload.hasReceipts()
+                && day == null
+                && reference.isEmpty()) {
             throw kind == UpdateKind.DELIVERIES
                     ? ProblemException.invalid(
                             "reference", "is required for rows without a receipt number")
@@ -216,7 +212,6 @@ class StockUpdateController {
                             "day",
                             "is required for rows without a receipt number, unless they have a reference");
         }
-        return day == null ? null : new SalesDay(day, reference.strip());
     }
 
     private Instant timeOf(UpdateKind kind, @Nullable Instant at) {

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param lines the result of each line
 /// @param wines the products whose stock changes
-/// @param replacesFile whether a file with the same `day` and `reference` was imported before, so
-///   that only the differences count
+/// @param replacesFile whether the file takes the place of one with the same `day` and `reference`,
+///   so that only the differences count
 record StockUpdateResult(
         List<StockLineResult> lines, List<WineStockChange> wines, boolean replacesFile) {
 

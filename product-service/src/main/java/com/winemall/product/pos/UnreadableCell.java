@@ -2,8 +2,9 @@ package com.winemall.product.pos;
 
 /// A cell of a stock file that cannot be read.
 ///
-/// @param cause `QUANTITY` if it is not a whole number, `TIME` if it is not a date with a time,
-///   `AMBIGUOUS_DATE` if its date can mean several days, or `RECEIPT` if it is too long or rounded
+/// @param cause `QUANTITY` if it is not a whole number, `TIME` if it is no time or lacks its date,
+///   `DATE` if it is no date or contradicts the time, `AMBIGUOUS_DATE` if its date can mean several
+///   days, or `RECEIPT` if it is too long or rounded
 /// @param text the first 60 characters of the cell
 record UnreadableCell(Cause cause, String text) {
 
@@ -17,6 +18,7 @@ record UnreadableCell(Cause cause, String text) {
     enum Cause {
         QUANTITY,
         TIME,
+        DATE,
         AMBIGUOUS_DATE,
         RECEIPT
     }

@@ -28,6 +28,10 @@ final class WineMatcher {
                         .collect(groupingBy(it -> it.number().barcodeKey()));
     }
 
+    List<Candidate> all() {
+        return byId.values().stream().flatMap(List::stream).toList();
+    }
+
     Match find(WineNumber number, UpdateKind kind) {
         if (number.id() != null) {
             return only(byId.getOrDefault(number.id(), List.of()));

@@ -298,12 +298,52 @@ class ConsoleFormsIT extends ConsoleTest {
 
         page.getByLabel("Training (1 row)").check();
         button("Preview changes").click();
+        page.getByLabel("All sales of the day").check();
+        saveScreenshot("pos-question");
+        button("Continue").click();
         assertThat(page.getByText("This file replaces an earlier one")).isVisible();
         saveScreenshot("pos-correction");
         button("Update stock").click();
 
         assertThat(page.getByText("Stock updated.")).isVisible();
         assertThat(merchant.stockOf(wine)).isEqualTo(available(8));
+    }
+
+    @Test
+    void the_merchant_says_whether_a_count_covers_sales_that_have_only_its_date() {
+        var sku = unique("A");
+        var wine = merchant.addWine(10, Map.of("sku", sku));
+        var soldAt = shop.now().plusSeconds(60).truncatedTo(ChronoUnit.MINUTES).plusSeconds(60);
+        var count = Map.of("sku", sku, "quantity", 17);
+        shop.advanceClockTo(soldAt.plusSeconds(30));
+        refreshAccessToken(merchant.login());
+        merchant.login()
+                .post(
+                        "/api/products/stock-updates",
+                        Map.of(
+                                "kind",
+                                "COUNT",
+                                "at",
+                                soldAt.plusSeconds(1).toString(),
+                                "lines",
+                                List.of(count)))
+                .expect(200);
+        var file =
+                "Date,Receipt,SKU,Quantity\n%s,7,%s,3"
+                        .formatted(timeInput(soldAt).substring(0, 10), sku);
+        open("/console/till-file");
+        page.locator("input[type=file]").setInputFiles(csv(file));
+        page.getByLabel("Sales: 2 means").check();
+        page.getByLabel("Time of last sale").fill(timeInput(soldAt.plusSeconds(60)));
+
+        button("Preview changes").click();
+        page.getByLabel("After the count").check();
+        saveScreenshot("pos-day-of-count");
+        button("Continue").click();
+        button("Update stock").click();
+
+        assertThat(page.getByText("Stock updated.")).isVisible();
+        assertThat(merchant.stockOf(wine)).isEqualTo(available(14));
     }
 
     @Test

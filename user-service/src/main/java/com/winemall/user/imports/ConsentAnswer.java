@@ -6,11 +6,12 @@ import java.util.stream.Stream;
 
 /// What a cell of a file says about marketing, in the words of shops and newsletter tools.
 enum ConsentAnswer {
-    YES("yes y true t 1 o ○ ◯ oui subscribed subscribe optin optedin 예 네 동의 동의함 수신 수신함 수신동의 수신허용"),
+    YES(
+            "yes y true t 1 o ○ ◯ oui vrai ja wahr waar subscribed subscribe optin optedin 예 네 동의 동의함 수신 수신함 수신동의 수신허용"),
     /// Some shops also write this for a customer whom they have never asked.
-    NO("no n false f 0 non 아니요 아니오 미동의 동의안함"),
-    /// A cross means "no" in Korea, and ticks a box elsewhere. It counts as an opt-out both in a
-    /// column of consents and in a column of those who have unsubscribed.
+    NO("no n false f 0 non faux nein falsch nee onwaar 아니요 아니오 미동의 동의안함"),
+    /// A cross means "no" in Korea, and ticks a box elsewhere. It counts as "no" in a column of
+    /// consents, and as a tick in a column of those who have unsubscribed.
     CROSS("x × ✕ ✗"),
     /// The customer has unsubscribed, or the newsletter tool has stopped emailing the address.
     UNSUBSCRIBED(
@@ -32,8 +33,8 @@ enum ConsentAnswer {
         this.words = " " + words + " ";
     }
 
-    boolean isOptOut() {
-        return this == NO || this == CROSS || this == UNSUBSCRIBED;
+    boolean isNo() {
+        return this == NO || this == CROSS;
     }
 
     static ConsentAnswer of(String cell) {

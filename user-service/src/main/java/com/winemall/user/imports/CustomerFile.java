@@ -116,10 +116,14 @@ final class CustomerFile {
         for (var cells : file.skippedRows()) {
             if (EmailAddress.isValid(cells.get("email"))) {
                 var email = new EmailAddress(cells.get("email"));
-                var optedOutAt = optedOutAt(cells, answers(cells, file.has("consent")), dates);
+                var answers = answers(cells, file.has("consent"));
                 byAddress.merge(
                         email.key(),
-                        CustomerRow.skipped(cells.number(), email, optedOutAt),
+                        CustomerRow.skipped(
+                                cells.number(),
+                                email,
+                                optedOutAt(cells, answers, dates),
+                                saysNo(answers)),
                         CustomerRow::and);
             }
         }
@@ -175,15 +179,14 @@ final class CustomerFile {
                 cells.number(),
                 new EmailAddress(cells.get("email")),
                 name(cells),
-                languagesRead
-                        .computeIfAbsent(cells.get("language"), CustomerFile::language)
-                        .orElse(null),
+                language(cells),
                 groups(cells),
                 cells.get("note"),
                 address(cells),
                 agrees ? consentAt(cells, dates) : null,
                 agrees && !hasDate ? statement : null,
                 optedOutAt,
+                saysNo(answers),
                 hasUnknownAnswer,
                 others.stream().anyMatch(it -> isInactive(it, cells)),
                 false);
@@ -215,17 +218,27 @@ final class CustomerFile {
                 .collect(Collectors.toSet());
     }
 
-    /// An opt-out without a readable date counts from now, so that it ends every consent.
+    private static boolean saysNo(Set<ConsentAnswer> answers) {
+        return answers.stream().anyMatch(ConsentAnswer::isNo);
+    }
+
+    /// An opt-out without a readable date counts from now, so that it ends every consent. A "no" is
+    /// an opt-out only with a date, because it may be older than any consent, or mean "never
+    /// asked".
     private @Nullable Instant optedOutAt(
             MappedFile.Row cells, Set<ConsentAnswer> answers, DateReader dates) {
-        boolean optsOut = answers.stream().anyMatch(ConsentAnswer::isOptOut);
+        var ofAnswer =
+                answers.contains(ConsentAnswer.UNSUBSCRIBED)
+                        ? Optional.of(now)
+                        : timeOf(cells.get("consentAt"), dates).filter(_ -> saysNo(answers));
         return cells.all("unsubscribedAt").stream()
                 .filter(it ->
                         !PLACEHOLDER.matcher(it).matches()
                                 && ConsentAnswer.of(it) != ConsentAnswer.NO)
                 .map(it -> timeOf(it, dates).orElse(now))
                 .max(Comparator.naturalOrder())
-                .orElse(optsOut ? now : null);
+                .or(() -> ofAnswer)
+                .orElse(null);
     }
 
     private @Nullable Instant consentAt(MappedFile.Row cells, DateReader dates) {
@@ -273,7 +286,16 @@ final class CustomerFile {
         return name.endsWith(" " + last) ? name : (name + " " + last).strip();
     }
 
-    private static Optional<Language> language(String text) {
+    private @Nullable Language language(MappedFile.Row cells) {
+        var text = cells.get("language");
+        var language = languagesRead.computeIfAbsent(text, CustomerFile::languageCalled);
+        if (language.isEmpty() && !text.isEmpty()) {
+            remark(Remark.UNKNOWN_LANGUAGE, cells);
+        }
+        return language.orElse(null);
+    }
+
+    private static Optional<Language> languageCalled(String text) {
         var tag = text.replace('_', '-');
         return Stream.of(tag, tag.split("-", -1)[0])
                 .flatMap(name -> Languages.all().stream().filter(it -> isCalled(it, name)))

@@ -102,7 +102,7 @@ class CustomerImportController {
                     later than today) must be sent together. They are the merchant's statement,
                     which allows undated consents to be imported. An opt-out withdraws consent even
                     if its row is skipped, unless the customer opted in through the shop more than a
-                    day after its date.
+                    day after its date. A "no" without a date gives no consent, and ends none.
 
                     The response includes the first 100 rows of each remark:
 
@@ -110,7 +110,8 @@ class CustomerImportController {
                       `FORMER_ADDRESS`, `NOT_CONFIRMED` or `SAME_MAILBOX`.
                     - A row is partially imported with `UNUSABLE_NAME`, `CONSENT_WITHOUT_DATE`,
                       `UNREADABLE_DATE`, `UNKNOWN_ANSWER`, `AGREED_SINCE`, `DECIDED_SINCE`,
-                      `UNUSABLE_DELIVERY_ADDRESS`, `GROUP_SKIPPED` or `NOTE_SKIPPED`.
+                      `NO_WITHOUT_DATE`, `UNKNOWN_LANGUAGE`, `UNUSABLE_DELIVERY_ADDRESS`,
+                      `GROUP_SKIPPED` or `NOTE_SKIPPED`.
                     - `REPEATED`, `CONSENT_ENDED`, `CONSENT_ENDED_BY_UNKNOWN_ANSWER` and
                       `OLD_CONSENT` are informational. An unrecognised consent value is treated as
                       an opt-out, so look for that remark in a dry run.

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param consentAt when the customer agreed to marketing; null if the file does not show that
 /// @param statement the merchant's statement, if it supplies the consent date
 /// @param optedOutAt when the customer opted out of marketing; null if the file does not show that
+/// @param saysNo whether a column about marketing says "no", which alone is no opt-out
 /// @param hasUnknownAnswer whether a column about marketing has a value that is not understood
 /// @param isInactive whether the file marks the customer as deleted, blocked or inactive
 /// @param isSkipped whether the merchant skips the row, so that only its opt-out counts
@@ -35,11 +36,13 @@ record CustomerRow(
         @Nullable Instant consentAt,
         @Nullable ConsentStatement statement,
         @Nullable Instant optedOutAt,
+        boolean saysNo,
         boolean hasUnknownAnswer,
         boolean isInactive,
         boolean isSkipped) {
 
-    static CustomerRow skipped(int number, EmailAddress email, @Nullable Instant optedOutAt) {
+    static CustomerRow skipped(
+            int number, EmailAddress email, @Nullable Instant optedOutAt, boolean saysNo) {
         return new CustomerRow(
                 number,
                 email,
@@ -51,6 +54,7 @@ record CustomerRow(
                 null,
                 null,
                 optedOutAt,
+                saysNo,
                 false,
                 false,
                 true);
@@ -60,8 +64,8 @@ record CustomerRow(
         return optedOutAt != null;
     }
 
-    /// Merges a later row with the same address. An opt-out, an unknown answer or an inactive mark
-    /// in either row counts.
+    /// Merges a later row with the same address. An opt-out, a "no", an unknown answer or an
+    /// inactive mark in either row counts.
     CustomerRow and(CustomerRow later) {
         var optOut =
                 Stream.of(optedOutAt, later.optedOutAt)
@@ -69,7 +73,8 @@ record CustomerRow(
                         .max(Comparator.naturalOrder())
                         .orElse(null);
         boolean isUnknown = hasUnknownAnswer || later.hasUnknownAnswer;
-        boolean mayAgree = optOut == null && !isUnknown;
+        boolean hasNo = saysNo || later.saysNo;
+        boolean mayAgree = optOut == null && !hasNo && !isUnknown;
         var consenting = consentAt == null ? later : this;
         return new CustomerRow(
                 number,
@@ -82,6 +87,7 @@ record CustomerRow(
                 mayAgree ? consenting.consentAt : null,
                 mayAgree ? consenting.statement : null,
                 optOut,
+                hasNo,
                 isUnknown,
                 isInactive || later.isInactive,
                 isSkipped && later.isSkipped);

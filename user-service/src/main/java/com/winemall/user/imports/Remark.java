@@ -19,6 +19,8 @@ enum Remark {
     SAME_MAILBOX(true),
     /// The name is too long or not printable.
     UNUSABLE_NAME(false),
+    /// The shop does not have the language, so the account keeps its own or gets the default.
+    UNKNOWN_LANGUAGE(false),
     /// The delivery address has an unknown country, an invalid postal code or too long a part.
     UNUSABLE_DELIVERY_ADDRESS(false),
     /// The file says that the customer consents, but neither it nor the merchant says when.
@@ -33,6 +35,8 @@ enum Remark {
     CONSENT_ENDED_BY_UNKNOWN_ANSWER(false),
     /// The customer has agreed in the shop after the date of the row's opt-out.
     AGREED_SINCE(false),
+    /// The row says "no" without a date, so the customer keeps their consent.
+    NO_WITHOUT_DATE(false),
     /// The shop knows of an opt-out, which no file can undo.
     DECIDED_SINCE(false),
     /// The consent is more than two years old. It is imported, and the shop's first reminder is

@@ -88,6 +88,8 @@ record RowRules(Instant now, ImportReport report) {
         }
         if (optedOutAt != null) {
             report.remark(Remark.AGREED_SINCE, row);
+        } else if (row.saysNo()) {
+            report.remark(Remark.NO_WITHOUT_DATE, row);
         }
         return false;
     }

@@ -83,7 +83,7 @@ class CustomerFileTest {
     }
 
     @Test
-    void the_merchants_statement_dates_the_consents_of_shopify_and_keeps_its_opt_outs() {
+    void the_merchants_statement_dates_the_consents_of_shopify_and_keeps_each_no() {
         var file =
                 """
                 Customer ID,First Name,Last Name,Email,Accepts Email Marketing,Default Address Company,Default Address Address1,Default Address Address2,Default Address City,Default Address Province Code,Default Address Country Code,Default Address Zip,Default Address Phone,Phone,Accepts SMS Marketing,Total Spent,Total Orders,Note,Tax Exempt,Tags
@@ -92,7 +92,7 @@ class CustomerFileTest {
                 '702,Léa,Exemple,s2@example.com,yes,,1 rue de l'Exemple,,Lyon,,FR,'69002,,,no,26.50,2,,no,
                 """;
 
-        assertThat(decisions(file)).containsExactly("opts out", "agrees", "agrees");
+        assertThat(decisions(file)).containsExactly("says no", "agrees", "agrees");
         assertThat(remarks()).isEmpty();
         assertThat(read(file, UTF_8)).extracting(CustomerRow::consentAt).containsOnlyNulls();
         assertThat(remarks()).containsOnly(Remark.CONSENT_WITHOUT_DATE);
@@ -147,7 +147,7 @@ class CustomerFileTest {
     }
 
     @Test
-    void rows_with_the_same_address_are_merged_and_an_opt_out_wins() {
+    void rows_with_the_same_address_are_merged_and_a_no_wins() {
         var rows =
                 read(
                         """
@@ -158,7 +158,7 @@ class CustomerFileTest {
                         UTF_8);
 
         assertThat(rows)
-                .extracting(CustomerRow::groups, CustomerRow::consentAt, CustomerRow::optsOut)
+                .extracting(CustomerRow::groups, CustomerRow::consentAt, CustomerRow::saysNo)
                 .containsExactly(tuple(List.of("Club", "Trade"), null, true));
         assertThat(remarks()).containsExactly(Remark.REPEATED);
     }
@@ -246,12 +246,28 @@ class CustomerFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"O, X", "o, x", "○, ×", "네, 아니요", "Oui, Non"})
-    void a_circle_agrees_and_a_cross_opts_out_like_their_words(String yes, String no) {
+    @CsvSource({"O, X", "o, x", "○, ×", "네, 아니요", "Oui, Non", "Ja, Nein"})
+    void a_circle_agrees_and_a_cross_says_no_like_their_words(String yes, String no) {
         var file = "Email,Newsletter\nmina@example.com,%s\njun@example.com,%s".formatted(yes, no);
 
-        assertThat(decisions(file)).containsExactly("agrees", "opts out");
+        assertThat(decisions(file)).containsExactly("agrees", "says no");
         assertThat(remarks()).isEmpty();
+    }
+
+    @Test
+    void a_no_is_an_opt_out_only_with_a_date() {
+        var file =
+                "Email,Newsletter,Consent date\na@example.com,no,2024-03-01 09:00\nb@example.com,no,";
+
+        assertThat(read(file, UTF_8))
+                .extracting(CustomerRow::optedOutAt)
+                .containsExactly(MARCH, null);
+    }
+
+    @Test
+    void a_language_that_the_shop_lacks_is_named() {
+        assertThat(read("Email,Language\na@example.com,Klingon", UTF_8)).hasSize(1);
+        assertThat(remarks()).containsExactly(Remark.UNKNOWN_LANGUAGE);
     }
 
     @Test
@@ -374,10 +390,14 @@ class CustomerFileTest {
                 ColumnMapping.read(
                         CustomerFile.LAYOUT, SpreadsheetReader.read(file.getBytes(UTF_8)), choice);
         var rows = new CustomerFile(SEOUL, "DE", NOW, statement, report).read(mapped);
-        return rows.stream()
-                .map(it ->
-                        it.consentAt() != null ? "agrees" : it.optsOut() ? "opts out" : "neither")
-                .toList();
+        return rows.stream().map(CustomerFileTest::decision).toList();
+    }
+
+    private static String decision(CustomerRow row) {
+        if (row.consentAt() != null) {
+            return "agrees";
+        }
+        return row.optsOut() ? "opts out" : row.saysNo() ? "says no" : "neither";
     }
 
     private List<Remark> remarks() {

@@ -147,7 +147,7 @@ class CustomerImportIT {
 
     @Test
     void a_skipped_row_opens_no_account_but_its_opt_out_counts() {
-        var file = "Email,Newsletter,Member\n%s,no,left".formatted(email);
+        var file = "Email,Newsletter,Member\n%s,unsubscribed,left".formatted(email);
 
         assertThat(api.importCustomers("skipRows=3:left", file).body())
                 .contains("\"SKIPPED\"", "\"added\":0");
@@ -160,7 +160,7 @@ class CustomerImportIT {
     }
 
     @Test
-    void a_cross_in_a_later_file_ends_the_consent_of_a_circle() {
+    void a_dated_cross_in_a_later_file_ends_the_consent_of_a_circle() {
         importConsent("", "O");
         assertThat(consents()).isTrue();
 
@@ -319,6 +319,30 @@ class CustomerImportIT {
     }
 
     @Test
+    void a_no_without_a_date_ends_no_consent_from_the_shop() {
+        var user = api.aUser(email);
+        api.confirm(events.tokens(id()).getLast(), user.bearer());
+        api.put("/api/users/me/marketing", Map.of("agreed", true), user.bearer());
+
+        var report = api.importCustomers("", "Email,Accepts Email Marketing\n" + email + ",no");
+
+        assertThat(report.body()).contains("NO_WITHOUT_DATE", "\"unchanged\":1");
+        assertThat(consents()).isTrue();
+    }
+
+    @Test
+    void a_no_without_a_date_gives_no_consent_and_prevents_no_later_one() {
+        var file = "Email,Accepts Email Marketing\n" + email + ",no";
+        api.importCustomers("group=" + group + STATED, file);
+        assertThat(events.accountState(id()).marketing()).isNull();
+
+        importConsent("", "yes");
+        api.importCustomers("", file);
+
+        assertThat(consents()).isTrue();
+    }
+
+    @Test
     void an_opt_out_counts_although_its_row_is_left_out() {
         var user = api.aUser(email);
         api.put("/api/users/me/marketing", Map.of("agreed", true), user.bearer());
@@ -340,11 +364,16 @@ class CustomerImportIT {
                 IntStream.range(0, 300)
                         .mapToObj(i ->
                                 "%s%s,%s\n"
-                                        .formatted(i == 0 ? "" : i, email, i < 285 ? "yes" : "no"))
+                                        .formatted(
+                                                i == 0 ? "" : i,
+                                                email,
+                                                i < 285 ? "yes" : "unsubscribed"))
                         .collect(Collectors.joining("", "Email,Accepts Email Marketing\n", ""));
         assertThat(api.importCustomers("", file).text("consents")).isEqualTo("0");
 
-        var stated = api.importCustomers("group=" + group + STATED, file.replace(",no", ",yes"));
+        var stated =
+                api.importCustomers(
+                        "group=" + group + STATED, file.replace(",unsubscribed", ",yes"));
 
         assertThat(stated.body()).contains("\"consents\":285", "DECIDED_SINCE");
         assertThat(consents()).isTrue();

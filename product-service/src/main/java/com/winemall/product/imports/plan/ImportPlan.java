@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ public final class ImportPlan {
                     .toList();
 
     private final KnownWines knownWines;
+    private final DraftsBySku drafts;
     private final ImportRules rules;
     private final IdGenerator ids;
     private final ImportMode mode;
@@ -48,14 +50,23 @@ public final class ImportPlan {
     /// The row that means a wine, by the wine's id.
     private final Map<String, FirstRow> firstRows = new HashMap<>();
 
+    /// The ids of the drafts that rows complete, by SKU.
+    private final Map<String, ProductId> draftIds = new HashMap<>();
+
     private final List<PlannedRow> rows = new ArrayList<>();
 
     /// The rows that would change the region of a wine. They are planned last, so that a Pommard
     /// does not take the place of a wine without a region that a later row names.
     private final List<SheetRow> postponed = new ArrayList<>();
 
-    private ImportPlan(WineList list, KnownWines knownWines, ImportRules rules, IdGenerator ids) {
+    private ImportPlan(
+            WineList list,
+            KnownWines knownWines,
+            List<IncompleteWine> drafts,
+            ImportRules rules,
+            IdGenerator ids) {
         this.knownWines = knownWines;
+        this.drafts = new DraftsBySku(drafts);
         this.rules = rules;
         this.ids = ids;
         this.mode = list.mode();
@@ -63,9 +74,14 @@ public final class ImportPlan {
     }
 
     /// @param knownWines the existing wines, to which this method adds the file's new ones
+    /// @param drafts the drafts that a row may complete
     public static List<PlannedRow> of(
-            WineList list, KnownWines knownWines, ImportRules rules, IdGenerator ids) {
-        var plan = new ImportPlan(list, knownWines, rules, ids);
+            WineList list,
+            KnownWines knownWines,
+            List<IncompleteWine> drafts,
+            ImportRules rules,
+            IdGenerator ids) {
+        var plan = new ImportPlan(list, knownWines, drafts, rules, ids);
         list.forEachRow(row -> plan.plan(row, true));
         plan.postponed.forEach(row -> plan.plan(row, false));
         plan.rows.sort(Comparator.comparingInt(PlannedRow::number));
@@ -108,6 +124,21 @@ public final class ImportPlan {
         // merchant knows.
         Map<String, String> cells = new HashMap<>(row.cells());
         cells.values().removeIf(String::isEmpty);
+        var needed = drafts.neededBy(cells, suppliedFields(row, cells));
+        if (!needed.isEmpty() && find(cells).isEmpty()) {
+            var fitting = needed.stream().filter(it -> it.isDescribedBy(cells)).toList();
+            if (fitting.size() == 1) {
+                fitting.getFirst().complete(cells, remarks);
+                draftIds.put(KnownWines.sku(cells), fitting.getFirst().step().id());
+            } else if (!cells.containsKey("name")) {
+                remarks.add(
+                        fitting.isEmpty()
+                                ? ImportRules.otherWine("sku", needed.getFirst().step().cells())
+                                : Code.AMBIGUOUS.on(
+                                        "sku", row.text("sku"), "is that of several drafts"));
+                return Optional.of(PlannedRow.skipped(row.number(), cells, remarks));
+            }
+        }
         boolean isGuided = mode == ImportMode.GUIDED;
         boolean mayBeHidden = isGuided && IncompleteWine.ignoreOptionalErrors(cells, remarks);
         // Without its size, a Jeroboam would pass for the bottle of the same wine.
@@ -133,6 +164,12 @@ public final class ImportPlan {
                 sibling != null
                         ? otherBottling(row, cells, sibling, remarks)
                         : addOrChange(row, cells, found, remarks));
+    }
+
+    private Set<String> suppliedFields(SheetRow row, Map<String, String> cells) {
+        return Stream.of(cells, defaults, row.inferred())
+                .flatMap(it -> it.keySet().stream())
+                .collect(Collectors.toSet());
     }
 
     private static boolean hasSameNames(Map<String, String> wine, Map<String, String> cells) {
@@ -208,7 +245,9 @@ public final class ImportPlan {
             List<Map<String, String>> found,
             List<ImportRemark> remarks) {
         if (found.isEmpty()) {
-            return add(row, cells, remarks);
+            return unknownNumber(cells)
+                    .map(it -> PlannedRow.skipped(row.number(), cells, List.of(it)))
+                    .orElseGet(() -> add(row, cells, remarks));
         }
         if (found.size() > 1) {
             var candidates = found.stream().map(ImportPlan::idOf).toList();
@@ -224,6 +263,24 @@ public final class ImportPlan {
             return PlannedRow.skipped(row.number(), cells, remarks);
         }
         return change(row, cells, found.getFirst(), remarks);
+    }
+
+    /// A row that names its wine only by a number is meant to change that wine, not to add one.
+    private static Optional<ImportRemark> unknownNumber(Map<String, String> cells) {
+        if (cells.containsKey("name") || cells.containsKey("producer")) {
+            return Optional.empty();
+        }
+        return Stream.of("sku", "barcode", "lwin")
+                .filter(cells::containsKey)
+                .findFirst()
+                .map(field -> {
+                    var number = cells.getOrDefault(field, "");
+                    return Code.UNKNOWN_NUMBER.on(
+                            field,
+                            number,
+                            "is %s, which no wine has; correct it, or add the name of a new wine"
+                                    .formatted(ImportRemark.shortened(number)));
+                });
     }
 
     private PlannedRow add(SheetRow row, Map<String, String> cells, List<ImportRemark> remarks) {
@@ -257,7 +314,8 @@ public final class ImportPlan {
                             producer + " " + name,
                             "has a word that the name repeats, so the title has it twice"));
         }
-        var id = new ProductId(ids.next());
+        var draftId = draftIds.remove(KnownWines.sku(cells));
+        var id = draftId == null ? new ProductId(ids.next()) : draftId;
         cells.put(ProductSheet.ID, id.toString());
         var step = new ImportStep(row.number(), id, true, false, Map.copyOf(cells));
         if (rules.apply(step, null, remarks) == null) {

@@ -2,6 +2,7 @@ package com.winemall.product.imports.plan;
 
 import com.winemall.product.imports.sheet.ImportRemark;
 import com.winemall.product.imports.sheet.ImportRemark.Code;
+import com.winemall.product.imports.sheet.KnownWines;
 import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.product.imports.text.NumberParser;
 import com.winemall.product.imports.text.Places;
@@ -10,6 +11,7 @@ import com.winemall.product.wine.WineStatus;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -99,6 +101,32 @@ public record IncompleteWine(
             ProducerNames.align(cells);
         }
         return new IncompleteWine(importId, step.with(cells), open, photos);
+    }
+
+    /// Whether a row with the draft's SKU names no other wine, vintage or size.
+    boolean isDescribedBy(Map<String, String> row) {
+        Map<String, String> stated = new HashMap<>(row);
+        stated.keySet().removeAll(missingFields(remarks));
+        return KnownWines.otherBottling(step.cells(), stated).isEmpty()
+                && !KnownWines.isOtherWine(step.cells(), stated);
+    }
+
+    /// Gives a row what it lacks and the draft has, and the errors that neither resolves.
+    void complete(Map<String, String> row, List<ImportRemark> remarksOfRow) {
+        Set<String> stated = new HashSet<>(row.keySet());
+        stated.addAll(missingFields(remarksOfRow));
+        if (row.containsKey("vintage") || Boolean.parseBoolean(row.get("nonVintage"))) {
+            stated.addAll(Set.of("vintage", "nonVintage"));
+        }
+        remarks.stream()
+                .filter(it -> it.error() && !stated.contains(it.field()))
+                .forEach(remarksOfRow::add);
+        step.cells()
+                .forEach((field, value) -> {
+                    if (!stated.contains(field) && !field.equals(ProductSheet.ID)) {
+                        row.put(field, value);
+                    }
+                });
     }
 
     /// Whether a row of a later list, which has the same name, agrees in all that both state.

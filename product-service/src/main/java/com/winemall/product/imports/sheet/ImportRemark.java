@@ -38,6 +38,8 @@ public record ImportRemark(String field, Code code, boolean error, String value,
         OTHER_CURRENCY(true),
         LOST_LETTERS(true),
         UNKNOWN_ID(true),
+        /// The row has no name, and no wine has its SKU, barcode or LWIN, which is the value.
+        UNKNOWN_NUMBER(true),
         /// The value is the number of the earlier row.
         DUPLICATE(true),
         /// The shop has the wine more than once.

@@ -42,7 +42,9 @@ public final class PlannedLists {
                     _ -> false);
 
     private final List<Map<String, String>> wines = new ArrayList<>();
+    private final List<IncompleteWine> drafts = new ArrayList<>();
     private final ShopCurrency currency;
+    private WineList lastList;
 
     PlannedLists(String currency) {
         this.currency = new ShopCurrency(Currency.getInstance(currency));
@@ -118,12 +120,18 @@ public final class PlannedLists {
     }
 
     private List<PlannedRow> plan(WineList list) {
+        lastList = list;
         var knownWines = new KnownWines();
         wines.forEach(knownWines::add);
-        return ImportPlan.of(list, knownWines, RULES, UUID::randomUUID);
+        return ImportPlan.of(list, knownWines, drafts, RULES, UUID::randomUUID);
     }
 
-    /// Gives the shop the wines that the rows add.
+    /// Returns the addresses of the photos that the last list gives to each of its rows.
+    List<List<String>> photos(List<PlannedRow> rows) {
+        return List.copyOf(PhotoColumn.addresses(lastList.file(), rows).values());
+    }
+
+    /// Gives the shop the wines and drafts that the rows add.
     List<PlannedRow> store(List<PlannedRow> rows) {
         for (var row : rows) {
             if (row.outcome() == PlannedRow.Outcome.CREATED) {
@@ -150,6 +158,8 @@ public final class PlannedLists {
                         "abv",
                         (_, abv) -> new BigDecimal(abv).stripTrailingZeros().toPlainString());
                 wines.add(wine);
+            } else if (row.outcome() == PlannedRow.Outcome.INCOMPLETE) {
+                drafts.add(new IncompleteWine(null, row.step(), row.remarks(), List.of()));
             }
         }
         return rows;

@@ -1,0 +1,5 @@
+-- The key is a report's reference without its time, as ReceiptKey writes it.
+update stock_report
+set receipt_key = regexp_replace(regexp_replace(reference, ' \d{4}-\d\d-\d\dT[0-9:.]+Z$', ''),
+                                 '^0*(\d+)(?:[.,]00?)?$', '\1')
+where kind = 'DIFFERENCES' and receipt_key is null and not starts_with(reference, 'day/');
