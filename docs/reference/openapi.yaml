@@ -10436,6 +10436,7 @@ paths:
         - `SKIPPED`: a word of the row has the answer `SKIP`, as those for beer and spirits have by default.
         - `LOST_LETTERS`: the cell has the replacement character U+FFFD.
         - `UNKNOWN_ID`, `AMBIGUOUS`, `DUPLICATE`: no wine has the ID, several wines match, or an earlier row, whose number is in `value`, describes the same wine.
+        - `UNKNOWN_NUMBER`: the row has no name, and no wine or draft has its SKU, barcode or LWIN, which is in `value`.
         - `OTHER_WINE`, `WINE_IN_USE`: the row would turn a wine into another one. In a row without an ID, another name, producer or type is enough for that.
         - `CHANGED_MEANWHILE`: the wine was deleted, or its `sku` was taken, while the job ran.
 
@@ -10839,6 +10840,8 @@ paths:
         Works like `POST /api/products/stock-updates`, but reads the lines from a file. See `docs/how-to/integrations.md` for the format.
 
         **Roles:** `CELLAR`, `ADMIN`.
+
+        **Problem codes:** 409 `COUNTED_THAT_DAY`, `DAY_HAS_FILE`.
       operationId: stockUpdateFile
       parameters:
       - description: "The header row number, starting at 1; 0 if there is none."
@@ -10923,7 +10926,8 @@ paths:
           - DELIVERIES
           - COUNT
       - description: "The time of the count, or of rows without their own time; by\
-          \ default now, or the end of `day`."
+          \ default now. A row whose date is another day counts as sold at the end\
+          \ of that day."
         in: query
         name: at
         required: false
@@ -10932,9 +10936,7 @@ paths:
           - string
           - "null"
           format: date-time
-      - description: The sales day of rows without a receipt number. The file replaces
-          an earlier one with the same `day` and `reference`. Only for `SALES` and
-          `DIFFERENCES`.
+      - description: The sales day of rows without a date. Only for `SALES` and `DIFFERENCES`.
         in: query
         name: day
         required: false
@@ -10953,6 +10955,31 @@ paths:
           type:
           - string
           - "null"
+      - description: "Whether a file without receipt numbers replaces the other files\
+          \ of its `day` and `reference` (`REPLACE`), or counts beside them (`ADD`).\
+          \ With a `reference`, the default is `REPLACE`."
+        in: query
+        name: earlierFile
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - REPLACE
+          - ADD
+      - description: Whether rows with a date but no time came `BEFORE` or `AFTER`
+          a count of their wine on that day.
+        in: query
+        name: dayOfCount
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - BEFORE
+          - AFTER
       - description: Whether to return the result without changing stock.
         in: query
         name: preview
@@ -10979,6 +11006,9 @@ paths:
       summary: Import a stock file
       tags:
       - StockUpdate
+      x-problem-codes:
+      - 409 COUNTED_THAT_DAY
+      - 409 DAY_HAS_FILE
       x-roles:
       - CELLAR
       - ADMIN
@@ -17414,12 +17444,12 @@ paths:
       description: |-
         The body is a file. The import is idempotent, sends no email and commits in batches of 500 rows. All customers join the group named in `group`, which is created if necessary. A file can name up to 100 groups. An imported account is *unclaimed* until its owner verifies the email address. It can be in groups and on allocation lists, but cannot log in.
 
-        `consentsGivenWhere` (up to 200 characters) and `consentsGivenUntil` (a date, no later than today) must be sent together. They are the merchant's statement, which allows undated consents to be imported. An opt-out withdraws consent even if its row is skipped, unless the customer opted in through the shop more than a day after its date.
+        `consentsGivenWhere` (up to 200 characters) and `consentsGivenUntil` (a date, no later than today) must be sent together. They are the merchant's statement, which allows undated consents to be imported. An opt-out withdraws consent even if its row is skipped, unless the customer opted in through the shop more than a day after its date. A "no" without a date gives no consent, and ends none.
 
         The response includes the first 100 rows of each remark:
 
         - A row is not imported with `NO_ADDRESS`, `SKIPPED` (by `skipRows`), `INACTIVE`, `FORMER_ADDRESS`, `NOT_CONFIRMED` or `SAME_MAILBOX`.
-        - A row is partially imported with `UNUSABLE_NAME`, `CONSENT_WITHOUT_DATE`, `UNREADABLE_DATE`, `UNKNOWN_ANSWER`, `AGREED_SINCE`, `DECIDED_SINCE`, `UNUSABLE_DELIVERY_ADDRESS`, `GROUP_SKIPPED` or `NOTE_SKIPPED`.
+        - A row is partially imported with `UNUSABLE_NAME`, `CONSENT_WITHOUT_DATE`, `UNREADABLE_DATE`, `UNKNOWN_ANSWER`, `AGREED_SINCE`, `DECIDED_SINCE`, `NO_WITHOUT_DATE`, `UNKNOWN_LANGUAGE`, `UNUSABLE_DELIVERY_ADDRESS`, `GROUP_SKIPPED` or `NOTE_SKIPPED`.
         - `REPEATED`, `CONSENT_ENDED`, `CONSENT_ENDED_BY_UNKNOWN_ANSWER` and `OLD_CONSENT` are informational. An unrecognised consent value is treated as an opt-out, so look for that remark in a dry run.
 
         **Roles:** `ADMIN`.
@@ -22634,6 +22664,7 @@ components:
           - NOT_CONFIRMED
           - SAME_MAILBOX
           - UNUSABLE_NAME
+          - UNKNOWN_LANGUAGE
           - UNUSABLE_DELIVERY_ADDRESS
           - CONSENT_WITHOUT_DATE
           - UNREADABLE_DATE
@@ -22641,6 +22672,7 @@ components:
           - CONSENT_ENDED
           - CONSENT_ENDED_BY_UNKNOWN_ANSWER
           - AGREED_SINCE
+          - NO_WITHOUT_DATE
           - DECIDED_SINCE
           - OLD_CONSENT
           - GROUP_SKIPPED
@@ -25033,6 +25065,7 @@ components:
           - OTHER_CURRENCY
           - LOST_LETTERS
           - UNKNOWN_ID
+          - UNKNOWN_NUMBER
           - DUPLICATE
           - AMBIGUOUS
           - OTHER_WINE
@@ -25667,6 +25700,7 @@ components:
           enum:
           - ORDERED
           - IN_SALE
+          - IN_MIXED_CASE
           - EDITED
           - STOCK_CHANGED
           - REORDERED
@@ -35840,8 +35874,8 @@ components:
             $ref: "#/components/schemas/StockLineResult"
         replacesFile:
           type: boolean
-          description: "Whether a file with the same `day` and `reference` was imported\
-            \ before, so that only the differences count."
+          description: "Whether the file takes the place of one with the same `day`\
+            \ and `reference`, so that only the differences count."
         wines:
           type: array
           description: The products whose stock changes.
@@ -36796,12 +36830,14 @@ components:
       properties:
         cause:
           type: string
-          description: "`QUANTITY` if it is not a whole number, `TIME` if it is not\
-            \ a date with a time, `AMBIGUOUS_DATE` if its date can mean several days,\
-            \ or `RECEIPT` if it is too long or rounded."
+          description: "`QUANTITY` if it is not a whole number, `TIME` if it is no\
+            \ time or lacks its date, `DATE` if it is no date or contradicts the time,\
+            \ `AMBIGUOUS_DATE` if its date can mean several days, or `RECEIPT` if\
+            \ it is too long or rounded."
           enum:
           - QUANTITY
           - TIME
+          - DATE
           - AMBIGUOUS_DATE
           - RECEIPT
         text:

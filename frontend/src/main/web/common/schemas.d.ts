@@ -1901,7 +1901,7 @@ export interface components {
         };
         CustomerRemark: {
             count: number;
-            remark: "NO_ADDRESS" | "SKIPPED" | "INACTIVE" | "REPEATED" | "FORMER_ADDRESS" | "NOT_CONFIRMED" | "SAME_MAILBOX" | "UNUSABLE_NAME" | "UNUSABLE_DELIVERY_ADDRESS" | "CONSENT_WITHOUT_DATE" | "UNREADABLE_DATE" | "UNKNOWN_ANSWER" | "CONSENT_ENDED" | "CONSENT_ENDED_BY_UNKNOWN_ANSWER" | "AGREED_SINCE" | "DECIDED_SINCE" | "OLD_CONSENT" | "GROUP_SKIPPED" | "NOTE_SKIPPED";
+            remark: "NO_ADDRESS" | "SKIPPED" | "INACTIVE" | "REPEATED" | "FORMER_ADDRESS" | "NOT_CONFIRMED" | "SAME_MAILBOX" | "UNUSABLE_NAME" | "UNKNOWN_LANGUAGE" | "UNUSABLE_DELIVERY_ADDRESS" | "CONSENT_WITHOUT_DATE" | "UNREADABLE_DATE" | "UNKNOWN_ANSWER" | "CONSENT_ENDED" | "CONSENT_ENDED_BY_UNKNOWN_ANSWER" | "AGREED_SINCE" | "NO_WITHOUT_DATE" | "DECIDED_SINCE" | "OLD_CONSENT" | "GROUP_SKIPPED" | "NOTE_SKIPPED";
             rows: components["schemas"]["NamedRow"][];
             skipped: boolean;
         };
@@ -2466,7 +2466,7 @@ export interface components {
             withoutSize: number;
         };
         ImportRemark: {
-            code: "MISSING" | "INVALID" | "OTHER_CURRENCY" | "LOST_LETTERS" | "UNKNOWN_ID" | "DUPLICATE" | "AMBIGUOUS" | "OTHER_WINE" | "WINE_IN_USE" | "CHANGED_MEANWHILE" | "OPEN_QUESTION" | "SKIPPED" | "UNLIKELY" | "CHECK_DIGIT" | "CONTRADICTED" | "INFERRED" | "IGNORED" | "UNKNOWN_COUNTRY" | "NO_PRODUCER" | "NEW_NUMBER" | "STOCK_KEPT" | "EXTRA_CELLS";
+            code: "MISSING" | "INVALID" | "OTHER_CURRENCY" | "LOST_LETTERS" | "UNKNOWN_ID" | "UNKNOWN_NUMBER" | "DUPLICATE" | "AMBIGUOUS" | "OTHER_WINE" | "WINE_IN_USE" | "CHANGED_MEANWHILE" | "OPEN_QUESTION" | "SKIPPED" | "UNLIKELY" | "CHECK_DIGIT" | "CONTRADICTED" | "INFERRED" | "IGNORED" | "UNKNOWN_COUNTRY" | "NO_PRODUCER" | "NEW_NUMBER" | "STOCK_KEPT" | "EXTRA_CELLS";
             error: boolean;
             field: string;
             message: string;
@@ -2602,7 +2602,7 @@ export interface components {
         KeptWine: {
             fields: string[];
             id: string;
-            reason: "ORDERED" | "IN_SALE" | "EDITED" | "STOCK_CHANGED" | "REORDERED" | "SKU_TAKEN";
+            reason: "ORDERED" | "IN_SALE" | "IN_MIXED_CASE" | "EDITED" | "STOCK_CHANGED" | "REORDERED" | "SKU_TAKEN";
             title: string;
         };
         LanguagesForm: {
@@ -5049,7 +5049,7 @@ export interface components {
             shopBottlesMax: number;
         };
         UnreadableCell: {
-            cause: "QUANTITY" | "TIME" | "AMBIGUOUS_DATE" | "RECEIPT";
+            cause: "QUANTITY" | "TIME" | "DATE" | "AMBIGUOUS_DATE" | "RECEIPT";
             text: string;
         };
         UpdateProfile: {
@@ -9308,6 +9308,8 @@ export interface operations {
                 at?: string | null;
                 day?: string | null;
                 reference?: string | null;
+                earlierFile?: "REPLACE" | "ADD" | null;
+                dayOfCount?: "BEFORE" | "AFTER" | null;
                 preview?: boolean;
             };
         };
