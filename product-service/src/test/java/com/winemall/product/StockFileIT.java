@@ -113,6 +113,26 @@ class StockFileIT {
     }
 
     @Test
+    void the_preview_shows_a_date_alone_as_a_day() {
+        var preview =
+                http.post()
+                        .uri("/api/products/stock-updates/files/columns")
+                        .header("Authorization", "Bearer " + admin)
+                        .contentType(MediaType.APPLICATION_OCTET_STREAM)
+                        .body(
+                                "Datum;Artikelnummer;Menge\n2.5.2022;A;1\nnonsense;A;1"
+                                        .getBytes(UTF_8))
+                        .exchange()
+                        .returnResult(JsonNode.class)
+                        .getResponseBody();
+
+        assertThat(preview.toString())
+                .contains(
+                        "{\"field\":\"date\",\"kind\":\"DAY\",\"text\":\"2022-05-02\"}",
+                        "{\"field\":\"date\",\"kind\":\"UNUSED\",\"text\":\"nonsense\"}");
+    }
+
+    @Test
     void a_receipt_counts_once_with_and_without_its_time() {
         upload(SALES, "Receipt,Date,Time,SKU,Qty\n1,$1,09:20,@A,2");
         upload(SALES, "Receipt,Date,SKU,Qty\n1,$1,@A,2\n2,$1,@B,4");
@@ -232,17 +252,27 @@ class StockFileIT {
                 .isEqualTo("400 INVALID_REQUEST");
     }
 
-    /// Stores a report of `@A` with the columns that 2.1.0 had, and migrates it.
+    /// Stores a report of `@A` as 2.1.0 did, and migrates it. Only a receipt had a key, which ended
+    /// in the minute of its time.
     private void storeAsIn21(String reference, int quantity, String at) throws IOException {
+        var key =
+                reference.matches("\\d.*")
+                        ? reference.replaceFirst("^0", "").replaceFirst("\\d\\dZ$", "00Z")
+                        : null;
         jdbc.sql(
-                        "insert into stock_report (product_id, kind, reference, quantity, at) values (?, 'DIFFERENCES', ?, ?, ?)")
-                .params(a.value(), filled(reference), quantity, Timestamp.from(time(at)))
+                        """
+                        insert into stock_report (product_id, kind, reference, receipt_key, quantity, at)
+                        values (?, 'DIFFERENCES', ?, ?, ?, ?)
+                        """)
+                .params(a.value(), filled(reference), key, quantity, Timestamp.from(time(at)))
                 .update();
         var migration =
                 new PathMatchingResourcePatternResolver()
                         .getResources("classpath*:db/migration/V*__identify_receipts_by_day.sql")[
                         0];
-        jdbc.sql(migration.getContentAsString(UTF_8)).update();
+        var ofThisWine =
+                migration.getContentAsString(UTF_8).replaceFirst(";\\s*$", " and product_id = ?");
+        jdbc.sql(ofThisWine).param(a.value()).update();
     }
 
     private void count(int units, String at) {

@@ -52,6 +52,10 @@ record Period(String text, Instant from, Instant until) {
         return time.equals(time.truncatedTo(ChronoUnit.MINUTES));
     }
 
+    boolean isDay() {
+        return until.isAfter(from.plusSeconds(60));
+    }
+
     boolean isUndated() {
         return text.isEmpty();
     }
@@ -68,7 +72,7 @@ record Period(String text, Instant from, Instant until) {
     /// Returns the time at which the units count as moved. For a day, that is its last second,
     /// unless the time of the whole file falls on that day.
     Instant time(Instant ofFile) {
-        if (!until.isAfter(from.plusSeconds(60))) {
+        if (!isDay()) {
             return from;
         }
         return ofFile.isBefore(from) || !ofFile.isBefore(until) ? until.minusSeconds(1) : ofFile;

@@ -82,7 +82,7 @@ class SalesFileService {
             }
             ofWine.forEach(it -> numbers.add(it.line()));
         }
-        return numbers;
+        return Set.copyOf(numbers);
     }
 
     private IdentifiedFile placeInDay(

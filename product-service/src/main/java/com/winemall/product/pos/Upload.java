@@ -15,7 +15,7 @@ record Upload(
         @Nullable EarlierFile earlierFile,
         @Nullable DayOfCount dayOfCount) {
 
-    /// For lines that come from no file.
+    /// For lines of which the caller says nothing, such as those of a JSON request.
     static final Upload NONE = new Upload(null, "", false, null, null);
 
     @Nullable SalesDay salesDay() {

@@ -42,6 +42,10 @@ final class AddressColumns {
         this.homeCountry = homeCountry;
     }
 
+    static boolean hasAnyPart(MappedFile.Row row) {
+        return FIELDS.stream().anyMatch(it -> !row.get(it.name()).isEmpty());
+    }
+
     static boolean hasAddress(MappedFile.Row row) {
         return !row.get("street").isEmpty();
     }

@@ -255,6 +255,9 @@ final class CustomerFile {
 
     private @Nullable ImportedAddress address(MappedFile.Row cells) {
         if (!AddressColumns.hasAddress(cells)) {
+            if (AddressColumns.hasAnyPart(cells)) {
+                remark(Remark.NO_STREET, cells);
+            }
             return null;
         }
         var address = addresses.read(cells).orElse(null);

@@ -110,8 +110,8 @@ class CustomerImportController {
                       `FORMER_ADDRESS`, `NOT_CONFIRMED` or `SAME_MAILBOX`.
                     - A row is partially imported with `UNUSABLE_NAME`, `CONSENT_WITHOUT_DATE`,
                       `UNREADABLE_DATE`, `UNKNOWN_ANSWER`, `AGREED_SINCE`, `DECIDED_SINCE`,
-                      `NO_WITHOUT_DATE`, `UNKNOWN_LANGUAGE`, `UNUSABLE_DELIVERY_ADDRESS`,
-                      `GROUP_SKIPPED` or `NOTE_SKIPPED`.
+                      `NO_WITHOUT_DATE`, `UNKNOWN_LANGUAGE`, `NO_STREET`,
+                      `UNUSABLE_DELIVERY_ADDRESS`, `GROUP_SKIPPED` or `NOTE_SKIPPED`.
                     - `REPEATED`, `CONSENT_ENDED`, `CONSENT_ENDED_BY_UNKNOWN_ANSWER` and
                       `OLD_CONSENT` are informational. An unrecognised consent value is treated as
                       an opt-out, so look for that remark in a dry run.

@@ -60,6 +60,6 @@ final class CustomerValues {
         if (row.consentAt() != null) {
             return true;
         }
-        return row.optsOut() ? Boolean.FALSE : null;
+        return (row.optsOut() || row.saysNo()) ? Boolean.FALSE : null;
     }
 }

@@ -21,6 +21,8 @@ enum Remark {
     UNUSABLE_NAME(false),
     /// The shop does not have the language, so the account keeps its own or gets the default.
     UNKNOWN_LANGUAGE(false),
+    /// The row has parts of a delivery address, such as a phone number, but no street.
+    NO_STREET(false),
     /// The delivery address has an unknown country, an invalid postal code or too long a part.
     UNUSABLE_DELIVERY_ADDRESS(false),
     /// The file says that the customer consents, but neither it nor the merchant says when.

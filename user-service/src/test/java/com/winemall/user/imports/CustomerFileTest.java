@@ -119,7 +119,7 @@ class CustomerFileTest {
                         null,
                         null,
                         null);
-        assertThat(remarks()).containsExactly(Remark.UNUSABLE_DELIVERY_ADDRESS);
+        assertThat(remarks()).containsExactly(Remark.NO_STREET, Remark.UNUSABLE_DELIVERY_ADDRESS);
     }
 
     @Test
@@ -226,7 +226,7 @@ class CustomerFileTest {
 
         assertThat(decisions(customers)).containsExactly("neither");
         assertThat(decisions(subscribers)).containsExactly("agrees", "opts out", "neither");
-        assertThat(remarks()).isEmpty();
+        assertThat(remarks()).containsExactly(Remark.NO_STREET);
     }
 
     @Test

@@ -210,6 +210,10 @@ final class BottlingColumns {
 
     private void readSize(WrittenRow row, Stated stated) {
         var text = row.take(SIZE);
+        if (text.isEmpty()) {
+            // A column of units may have the whole size, such as `1,5 l`.
+            stated.sizes.addAll(cell(row.text("sizeUnit")).millilitres());
+        }
         if (text.isEmpty() || IS_ZERO.test(text)) {
             return;
         }

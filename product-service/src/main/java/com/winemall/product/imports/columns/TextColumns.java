@@ -104,6 +104,8 @@ final class TextColumns {
         }
         if (!row.cell("producer").isEmpty()) {
             row.put("producer", (row.text("producerTitle") + " " + row.cell("producer")).strip());
+        } else if (!row.text("producerTitle").isEmpty()) {
+            ignore(row, "producerTitle", "the row has no producer");
         }
         if (row.mayComplete() && row.cell("name").isEmpty() && file.has("name")) {
             // Cafe24 may lack the English name, and Liv-ex has no name for the main wine of an

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -74,6 +75,15 @@ class MappedColumnsTest {
 
         assertThat(one.toString()).containsAnyOf("CREATED", "CHANGED");
         assertThat(one).isNotEqualTo(other);
+    }
+
+    @Test
+    void a_cell_that_completes_a_missing_one_is_used_or_named() {
+        var file =
+                "Name;producerTitle;Type;Country;Price;sizeUnit\nAmsel;Weingut;Red;Germany;12;1,5 l";
+
+        assertThat(PlannedLists.rows("EUR", file, "bottleMl"))
+                .containsExactly("1500 producerTitle:IGNORED producer:NO_PRODUCER");
     }
 
     /// Imports the row into a shop that has another wine. A row with a handle follows a first
