@@ -17449,7 +17449,7 @@ paths:
         The response includes the first 100 rows of each remark:
 
         - A row is not imported with `NO_ADDRESS`, `SKIPPED` (by `skipRows`), `INACTIVE`, `FORMER_ADDRESS`, `NOT_CONFIRMED` or `SAME_MAILBOX`.
-        - A row is partially imported with `UNUSABLE_NAME`, `CONSENT_WITHOUT_DATE`, `UNREADABLE_DATE`, `UNKNOWN_ANSWER`, `AGREED_SINCE`, `DECIDED_SINCE`, `NO_WITHOUT_DATE`, `UNKNOWN_LANGUAGE`, `UNUSABLE_DELIVERY_ADDRESS`, `GROUP_SKIPPED` or `NOTE_SKIPPED`.
+        - A row is partially imported with `UNUSABLE_NAME`, `CONSENT_WITHOUT_DATE`, `UNREADABLE_DATE`, `UNKNOWN_ANSWER`, `AGREED_SINCE`, `DECIDED_SINCE`, `NO_WITHOUT_DATE`, `UNKNOWN_LANGUAGE`, `NO_STREET`, `UNUSABLE_DELIVERY_ADDRESS`, `GROUP_SKIPPED` or `NOTE_SKIPPED`.
         - `REPEATED`, `CONSENT_ENDED`, `CONSENT_ENDED_BY_UNKNOWN_ANSWER` and `OLD_CONSENT` are informational. An unrecognised consent value is treated as an opt-out, so look for that remark in a dry run.
 
         **Roles:** `ADMIN`.
@@ -22665,6 +22665,7 @@ components:
           - SAME_MAILBOX
           - UNUSABLE_NAME
           - UNKNOWN_LANGUAGE
+          - NO_STREET
           - UNUSABLE_DELIVERY_ADDRESS
           - CONSENT_WITHOUT_DATE
           - UNREADABLE_DATE
