@@ -23,8 +23,8 @@ class TableOwnersTest {
     private static final Path SOURCES = Path.of("src/main/java/com/winemall/order");
     private static final Path MIGRATIONS = Path.of("src/main/resources/db/migration");
 
-    /// The views `sale_order` and `won_order` are what orders offer to sales, and `order_owner`
-    /// what they offer to invoices. The tables of `libs/first-come` belong to sales.
+    /// The views `sale_order`, `granted_order` and `won_order` are what orders offer to sales, and
+    /// `order_owner` what they offer to invoices. The tables of `libs/first-come` belong to sales.
     private static final Map<String, List<String>> TABLES =
             Map.of(
                     "orders",
@@ -67,6 +67,7 @@ class TableOwnersTest {
                             "ballot_entry",
                             "ballot_lot",
                             "ballot_file",
+                            "granted_order",
                             "won_order",
                             "won_order_change",
                             "sale_entry",

@@ -1,7 +1,6 @@
 package com.winemall.coupon.wallet;
 
 import com.winemall.starter.web.Caller;
-import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
@@ -25,7 +24,8 @@ class OwnCouponController {
             description = "To redeem a coupon, send its code as an order's `promoCode`.")
     @RolesAllowed("CUSTOMER")
     @GetMapping("/api/coupons")
-    PageOf<OwnCoupon> list(Caller caller, @Valid Paging paging) {
-        return coupons.page(caller.id(), paging);
+    Wallet list(Caller caller, @Valid Paging paging) {
+        var page = coupons.page(caller.id(), paging);
+        return new Wallet(page.content(), page.page(), coupons.waitlistsOf(caller.id()));
     }
 }

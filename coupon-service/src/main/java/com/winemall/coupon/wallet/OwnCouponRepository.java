@@ -9,6 +9,7 @@ import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -48,17 +49,38 @@ class OwnCouponRepository {
                         .param("offset", paging.offset())
                         .query((row, number) -> ROW.mapRow(row, number).toOwnCoupon())
                         .list();
-        long total =
-                jdbc.sql(
-                                """
-                                select count(*)
-                                from coupon
-                                where customer_id = :customer and state = 'ASSIGNED'
-                                """)
-                        .param("customer", owner.value())
-                        .query(Long.class)
-                        .single();
-        return PageOf.of(content, paging, total);
+        return PageOf.of(content, paging, () -> count(owner));
+    }
+
+    private long count(CustomerId owner) {
+        return jdbc.sql(
+                        """
+                        select count(*)
+                        from coupon
+                        where customer_id = :customer and state = 'ASSIGNED'
+                        """)
+                .param("customer", owner.value())
+                .query(Long.class)
+                .single();
+    }
+
+    /// The query names the running pools, because `admission` is indexed by pool first.
+    List<Wallet.CouponWaitlistPlace> waitlistsOf(CustomerId customer) {
+        return jdbc.sql(
+                        """
+                        select campaign.id as campaign_id, name,
+                               (select count(*) from admission ahead
+                                where ahead.pool_id = own.pool_id and ahead.state = 'WAITLISTED'
+                                  and ahead.ticket <= own.ticket) as position
+                        from admission own
+                        join campaign on campaign.id = pool_id
+                        where pool_id = any(array(select pool_id from pool where state <> 'SETTLED'))
+                          and person = :customer and own.state = 'WAITLISTED'
+                        order by arrived_at desc
+                        """)
+                .param("customer", customer.value())
+                .query(RecordMapper.of(Wallet.CouponWaitlistPlace.class))
+                .list();
     }
 
     private record Row(

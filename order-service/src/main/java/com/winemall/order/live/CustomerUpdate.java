@@ -6,6 +6,7 @@ import com.winemall.order.live.Frame.Kind;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.web.OrderView;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,14 @@ public record CustomerUpdate(CustomerId customerId, long version, Frame frame) {
                         order.terms().saleId(),
                         view,
                         checkout));
+    }
+
+    /// Any change of a position says more than this update, so it has the lowest version.
+    static CustomerUpdate entered(EntrantLookup.Entrant entrant, Instant now) {
+        return new CustomerUpdate(
+                entrant.customerId(),
+                0,
+                Frame.ofStatus(Kind.ENTRY, entrant.saleId().value(), "ENTERED", now));
     }
 
     UUID subject() {

@@ -88,11 +88,11 @@ class FeedEndpoint extends TextWebSocketHandler implements WebSocketConfigurer {
         received.setLength(0);
     }
 
-    /// Each line of a message is a request. The orders of all new subscribers are read together.
+    /// Each line of a message is a request. The state of all new subscribers is read together.
     private void handleAll(Feed feed, String message) {
         List<CustomerId> subscribed = new ArrayList<>();
         message.lines().forEach(line -> handleIsolated(feed, line, subscribed));
-        feeds.sendCurrentOrders(subscribed);
+        feeds.sendCurrentState(subscribed);
     }
 
     /// A failed request does not affect the others. Only if the keys for verifying tokens cannot be

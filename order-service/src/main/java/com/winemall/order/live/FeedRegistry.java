@@ -39,11 +39,12 @@ class FeedRegistry implements OrderChangeListener, SmartLifecycle {
             OrderRepository orders,
             CheckoutAssembler checkouts,
             OrderViewAssembler views,
+            EntrantLookup entrants,
             MeterRegistry meters,
             Clock clock) {
         this.views = views;
         this.clock = clock;
-        this.reader = new OrderReader(orders, checkouts, views, meters, clock, this);
+        this.reader = new OrderReader(orders, checkouts, views, entrants, meters, clock, this);
         Gauge.builder(
                         "winemall.live.subscribers",
                         () -> feeds.stream().mapToInt(Feed::subscriberCount).sum())
@@ -65,7 +66,7 @@ class FeedRegistry implements OrderChangeListener, SmartLifecycle {
     }
 
     /// @param customers the newly subscribed customers
-    void sendCurrentOrders(List<CustomerId> customers) {
+    void sendCurrentState(List<CustomerId> customers) {
         reader.requestAll(customers);
     }
 

@@ -49,6 +49,10 @@ public record Frame(
         @JsonProperty("position")
         POSITION,
         @JsonProperty("coupon")
-        COUPON
+        COUPON,
+
+        /// The customer has entered a release, perhaps in another browser.
+        @JsonProperty("entry")
+        ENTRY
     }
 }

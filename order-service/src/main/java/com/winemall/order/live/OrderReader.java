@@ -39,6 +39,7 @@ final class OrderReader extends Worker {
     private final OrderRepository orders;
     private final CheckoutAssembler checkouts;
     private final OrderViewAssembler views;
+    private final EntrantLookup entrants;
     private final Counter reads;
     private final Clock clock;
     private final FeedRegistry feeds;
@@ -52,6 +53,7 @@ final class OrderReader extends Worker {
             OrderRepository orders,
             CheckoutAssembler checkouts,
             OrderViewAssembler views,
+            EntrantLookup entrants,
             MeterRegistry meters,
             Clock clock,
             FeedRegistry feeds) {
@@ -60,9 +62,10 @@ final class OrderReader extends Worker {
         this.orders = orders;
         this.checkouts = checkouts;
         this.views = views;
+        this.entrants = entrants;
         this.reads =
                 Counter.builder("winemall.live.reads")
-                        .description("queries for the orders of connected customers")
+                        .description("batched reads of the state of connected customers")
                         .register(meters);
         this.clock = clock;
         this.feeds = feeds;
@@ -132,7 +135,8 @@ final class OrderReader extends Worker {
         }
     }
 
-    /// Reads the snapshot for a new connection: the active orders, and those that changed recently.
+    /// Reads the snapshot for a new connection: the active orders, those that changed recently, and
+    /// the releases that the customer has entered. A customer without any gets no frame.
     private void readCurrent(List<CustomerId> customers) {
         if (customers.isEmpty()) {
             return;
@@ -140,6 +144,8 @@ final class OrderReader extends Worker {
         reads.increment();
         orders.currentStatuses(customers, clock.instant().minus(FeedRegistry.RECENT), SNAPSHOT_MAX)
                 .forEach(order -> feeds.send(update(order)));
+        entrants.findAmong(customers)
+                .forEach(it -> feeds.send(CustomerUpdate.entered(it, clock.instant())));
     }
 
     private void readChanged(List<OrderId> changed) {

@@ -10,9 +10,12 @@ import com.winemall.order.sales.core.sale.SaleKind;
 import com.winemall.order.sales.core.shares.AllocationBalances;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Stored sales. Only [SaleChangeService] locks and writes them. This is an interface because its
@@ -43,6 +46,16 @@ public interface SaleRepository {
 
     /// Returns these customers' part of the list of an allocation.
     AllocationBalances balancesOf(SaleId id, Set<CustomerId> customers);
+
+    /// Reads one customer's part of the list of each wine, and returns the lookup by item.
+    default Function<Sale, AllocationBalances> balancesOf(Offer offer, CustomerId customer) {
+        var byItem =
+                offer.items().stream()
+                        .collect(
+                                Collectors.toMap(
+                                        Sale::id, it -> balancesOf(it.id(), Set.of(customer))));
+        return item -> Objects.requireNonNull(byItem.get(item.id()));
+    }
 
     /// Also finds an offer that was deleted.
     Optional<Offer> findOffer(SaleId id);

@@ -110,7 +110,7 @@ class SaleRepositoryIT {
 
     @Test
     void a_share_is_read_as_it_was_stored() {
-        var share = new Share(customer, 1, 2, 3, true, false, false);
+        var share = new Share(customer, 1, 2, 3, 1, 1, true, false, false);
         var effects = new SaleEffects();
         effects.shares().put(customer, share);
         sales.store(planned);

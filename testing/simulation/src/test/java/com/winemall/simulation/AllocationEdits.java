@@ -28,8 +28,8 @@ record AllocationEdits(String staff) {
             var item = offer.items().get(i);
             for (var share : before.get(i)) {
                 var after = balances(item).shareOf(share.customerId());
-                if (after != null) {
-                    countsAgainstRequest(item, share, after.quantity() - share.quantity());
+                if (after != null && !after.removed()) {
+                    keepsTheRequest(share, after);
                 }
             }
         }
@@ -37,7 +37,7 @@ record AllocationEdits(String staff) {
 
     void assign(LockedSale item, CustomerId customer, int quantity) {
         var before = balances(item).shareOf(customer);
-        var result = item.list().grantManually(customer, quantity, staff);
+        var result = SaleActionChecker.grant(item, customer, quantity, staff);
         if (before != null && result instanceof AllocationOrderResult.Placed) {
             countsAgainstRequest(item, before, quantity);
         }
@@ -65,13 +65,21 @@ record AllocationEdits(String staff) {
                 "saving an unchanged list has changed " + listed);
     }
 
+    /// A new list neither loses a request nor adds to it. It fulfils it as far as the share exceeds
+    /// the one that the customer had when asking.
+    private static void keepsTheRequest(Share before, Share after) {
+        int asked = before.requested() + before.requestedInShare();
+        int above = Math.max(0, after.quantity() - before.requestedBeyond());
+        require(after.requested() == Math.max(0, asked - above), before + " became " + after);
+    }
+
     /// A customer ends with no more than the share and the request, or than staff have given.
     private static void countsAgainstRequest(LockedSale item, Share before, int given) {
         var customer = before.customerId();
         int granted = balances(item).drawn(customer, Action.GRANTED);
         int open = balances(item).shareOf(customer).requested() - granted;
         require(
-                open <= Math.max(0, before.requested() - granted - Math.max(0, given)),
+                open <= Math.max(0, before.requested() - granted - given),
                 before + " was given " + given + ", and still requests " + open);
     }
 

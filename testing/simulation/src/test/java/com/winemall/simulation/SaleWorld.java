@@ -408,9 +408,15 @@ final class SaleWorld {
             case 0, 1 -> sale.changeOffer(it -> edits.changeTheList(it, randomList()));
             case 2 -> sale.change(item, it -> edits.assign(it, customer, quantity));
             case 16 -> sale.changeOffer(it -> edits.saveTheListUnchanged(it, random.nextBoolean()));
-            case 3 -> sale.changeShare(customer, LockedShare::decline);
+            case 3 -> sale.changeShare(customer, SaleActionChecker::decline);
             case 4, 5, 6, 7 ->
-                    sale.changeShare(customer, it -> it.request(item.id(), random.nextInt(4)));
+                    sale.changeShare(
+                            customer,
+                            it -> SaleActionChecker.request(it, item.id(), random.nextInt(4)));
+            case 8, 9 ->
+                    sale.changeShare(
+                            customer,
+                            it -> SaleActionChecker.order(sale, it, customer, orders.now()));
             default ->
                     sale.changeShare(
                             customer, it -> take(it, customer, withOtherWines(item, quantity)));
@@ -503,7 +509,7 @@ final class SaleWorld {
                                         it -> requested.get(it) <= offered(sale.item(it), customer))
                         && requested.values().stream().mapToInt(it -> it).sum()
                                 >= Math.min(all, sale.current().plan().minimumBottles());
-        var result = locked.take(requested, null);
+        var result = SaleActionChecker.order(locked, requested);
         require(
                 hasOrder || isTheirs == result instanceof AllocationOrderResult.Placed,
                 customer + " asked for " + requested + ": " + result);

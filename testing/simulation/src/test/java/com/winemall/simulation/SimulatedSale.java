@@ -121,7 +121,9 @@ final class SimulatedSale implements SimulatedService {
 
     /// As `EnterBallotHandler`.
     Following enterBallot(CustomerId customer, List<Integer> units, boolean acceptsFewer) {
-        if (entryRules().checkEntry(units, _ -> 1).isEmpty()) {
+        var rejection = entryRules().checkEntry(units, _ -> 1);
+        SaleActionChecker.enterBallot(entryRules(), rejection);
+        if (rejection.isEmpty()) {
             var entry = BallotEntry.of(current().id(), customer, units, acceptsFewer);
             ballot.entries.put(entry.person(), entry);
             observer.run();

@@ -286,6 +286,29 @@ public class AdmissionService {
         writer.dryRun(terms, samples);
     }
 
+    /// Decides about an arrival as [#attempt] would, and changes nothing. Each line is first
+    /// lowered to what the person may still buy.
+    ///
+    /// @param arrival an arrival whose idempotency key was never used
+    /// @return empty if the person would get units, a lot, or a place on a waitlist or in the entry
+    ///   queue
+    public Optional<AdmissionResult> check(UUID poolId, Arrival arrival) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        var lot = lotteries.lotOf(poolId, arrival.person());
+        for (var delay = FIRST_DELAY; System.nanoTime() < deadline; delay = waitFor(delay)) {
+            var reply = scripts.enterWithoutWriting(poolId, arrival, lot);
+            if (reply.text(0).equals("POSSIBLE")) {
+                return Optional.empty();
+            }
+            if (settledMeanwhile(poolId, List.of(arrival), List.of(reply)).isEmpty()
+                    && attempt(reply, arrival.person(), Map.of())
+                            instanceof AdmissionAttempt.Decided(var result)) {
+                return Optional.of(result);
+            }
+        }
+        return Optional.of(new AdmissionResult.NotReady());
+    }
+
     /// The person's current status in the pool.
     public AdmissionStatus status(UUID poolId, UUID person) {
         long deadline = System.nanoTime() + timeout.toNanos();

@@ -133,6 +133,13 @@ public class PoolScriptClient {
         return new Entered(entries, hasDrawn, replies);
     }
 
+    /// Decides about an arrival as [#enter] would, and changes nothing.
+    public ScriptReply enterWithoutWriting(UUID poolId, Arrival arrival, String lot) {
+        List<Object> arguments = new ArrayList<>(List.of("", 0, "", ""));
+        arguments.addAll(ArrivalArguments.of(List.of(arrival), _ -> lot));
+        return run(Script.ENTER, poolId, arguments.toArray());
+    }
+
     private static <T> List<List<T>> chunks(Collection<T> all) {
         return all.stream().gather(Gatherers.<T>windowFixed(CHUNK)).toList();
     }

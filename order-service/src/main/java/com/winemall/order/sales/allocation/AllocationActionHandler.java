@@ -16,9 +16,9 @@ import com.winemall.order.sales.web.CustomerActionHandler;
 import com.winemall.order.sales.web.EnterSale;
 import com.winemall.order.sales.web.EntryView;
 import com.winemall.order.sales.web.EntryView.EntryItem;
+import com.winemall.order.sales.web.SaleGate;
 import com.winemall.order.sales.web.SaleProblem;
 import com.winemall.order.sales.web.SaleProblemMapper;
-import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import java.net.URI;
@@ -40,22 +40,25 @@ public class AllocationActionHandler implements CustomerActionHandler {
     private final SaleChangeService saleChanges;
     private final SaleRepository sales;
     private final SaleProblemMapper problemMapper;
-    private final AgeCheck age;
     private final Clock clock;
+    private final SaleGate gate;
+    private final ShareActionAssembler actions;
 
     AllocationActionHandler(
             TakeSharesHandler takeHandler,
             SaleChangeService saleChanges,
             SaleRepository sales,
             SaleProblemMapper problemMapper,
-            AgeCheck age,
-            Clock clock) {
+            Clock clock,
+            SaleGate gate,
+            ShareActionAssembler actions) {
         this.takeHandler = takeHandler;
         this.saleChanges = saleChanges;
         this.sales = sales;
         this.problemMapper = problemMapper;
-        this.age = age;
         this.clock = clock;
+        this.gate = gate;
+        this.actions = actions;
     }
 
     /// Takes units of the customers' shares.
@@ -87,8 +90,10 @@ public class AllocationActionHandler implements CustomerActionHandler {
     public EntryView entryOf(Sale allocation, Caller caller) {
         List<AllocationOrder> draws = new ArrayList<>();
         List<EntryItem> items = new ArrayList<>();
-        for (var item : offerOf(allocation).items()) {
-            balances(item, caller.id())
+        var offer = offerOf(allocation);
+        var balances = sales.balancesOf(offer, caller.id());
+        for (var item : offer.items()) {
+            balances.apply(item)
                     .last(caller.id(), it -> it.isLive() && it.quantity() > 0)
                     .ifPresent(draw -> {
                         draws.add(draw);
@@ -99,11 +104,26 @@ public class AllocationActionHandler implements CustomerActionHandler {
         }
         return draws.stream()
                 .max(Comparator.comparing(it -> it.orderId().value()))
-                .map(last -> EntryView.inAllocation(last).withItems(items))
+                .map(last ->
+                        EntryView.inAllocation(last)
+                                .withItems(items)
+                                .withLeave(
+                                        actions.decline(
+                                                allocation,
+                                                actions.rulesOf(offer, caller.id(), balances))))
                 .orElseThrow(() ->
                         new ProblemException(
                                 SaleProblem.ENTRY_NOT_FOUND,
                                 "You have no order of this allocation"));
+    }
+
+    @Override
+    public void checkEntry(EnterSale entry) {
+        var offer = offerOf(entry.sale());
+        var rules =
+                actions.rulesOf(
+                        offer, entry.customerId(), sales.balancesOf(offer, entry.customerId()));
+        problemMapper.throwIfRejected(entry.sale(), rules.checkOrder());
     }
 
     /// Declines the share.
@@ -119,7 +139,9 @@ public class AllocationActionHandler implements CustomerActionHandler {
 
     @Override
     public OwnAllocationRequest requestOf(Sale allocation, Caller caller) {
-        var balances = balances(allocation, caller.id());
+        var offer = offerOf(allocation);
+        var ofItems = sales.balancesOf(offer, caller.id());
+        var balances = ofItems.apply(allocation);
         var share = balances.shareOf(caller.id());
         var granted =
                 balances.last(caller.id(), it -> it.action() == AllocationLogEntry.Action.GRANTED);
@@ -128,15 +150,13 @@ public class AllocationActionHandler implements CustomerActionHandler {
                 granted.isEmpty()
                         ? null
                         : balances.ordered(caller.id(), AllocationLogEntry.Action.GRANTED),
-                granted.map(AllocationOrder::orderId).orElse(null));
+                granted.map(AllocationOrder::orderId).orElse(null),
+                actions.request(allocation, actions.rulesOf(offer, caller.id(), ofItems), caller));
     }
 
-    /// An allocation request becomes an order without another request, so the customer has to pass
-    /// the same checks as for ordering.
     @Override
     public void request(Sale allocation, Caller caller, int quantity) {
-        caller.requireConfirmedEmail();
-        age.requireForOrdering(caller);
+        gate.requireForRequestBeyondShare(caller);
         decide(allocation, caller, share -> share.request(allocation.id(), quantity));
     }
 
@@ -147,10 +167,7 @@ public class AllocationActionHandler implements CustomerActionHandler {
 
     private void decide(
             Sale allocation, Caller caller, Function<LockedShare, Optional<SaleRejection>> rule) {
-        var rejection = change(allocation, caller.id(), rule);
-        if (rejection.isPresent()) {
-            throw problemMapper.problem(allocation, rejection.get());
-        }
+        problemMapper.throwIfRejected(allocation, change(allocation, caller.id(), rule));
     }
 
     /// Applies a rule to the caller's share. Customers who have neither a share nor an order are

@@ -1,9 +1,9 @@
 package com.winemall.order.sales.allocation;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
+import com.winemall.order.orders.web.ActionView;
 import com.winemall.order.sales.RunSaleHandler;
 import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.core.sale.Leftover;
@@ -11,7 +11,10 @@ import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SaleKind;
 import com.winemall.order.sales.core.sale.SaleStatus;
+import com.winemall.order.sales.core.shares.AllocationBalances;
+import com.winemall.order.sales.core.shares.ShareRules;
 import com.winemall.order.sales.story.StoryRepository;
+import com.winemall.order.sales.web.RequestActions;
 import com.winemall.order.sales.web.SaleFinder;
 import com.winemall.order.sales.web.SaleProblemMapper;
 import com.winemall.starter.clients.api.order.SaleStory;
@@ -49,6 +52,7 @@ class AllocationController {
     private final RunSaleHandler runHandler;
     private final SaleProblemMapper problemMapper;
     private final Clock clock;
+    private final ShareActionAssembler actions;
 
     AllocationController(
             AllocationRepository allocations,
@@ -57,7 +61,8 @@ class AllocationController {
             SaleFinder saleFinder,
             RunSaleHandler runHandler,
             SaleProblemMapper problemMapper,
-            Clock clock) {
+            Clock clock,
+            ShareActionAssembler actions) {
         this.allocations = allocations;
         this.sales = sales;
         this.stories = stories;
@@ -65,6 +70,7 @@ class AllocationController {
         this.runHandler = runHandler;
         this.problemMapper = problemMapper;
         this.clock = clock;
+        this.actions = actions;
     }
 
     @Operation(
@@ -79,15 +85,17 @@ class AllocationController {
     @GetMapping("/me")
     List<OwnAllocation> listMine(Caller caller) {
         return allocations.offeredTo(caller.id()).stream()
-                .flatMap(id -> toOwnAllocation(sales.findOffer(id).orElseThrow(), caller.id()))
+                .flatMap(id -> toOwnAllocation(sales.findOffer(id).orElseThrow(), caller))
                 .toList();
     }
 
-    private Stream<OwnAllocation> toOwnAllocation(Offer offer, CustomerId customer) {
+    private Stream<OwnAllocation> toOwnAllocation(Offer offer, Caller caller) {
+        var balances = sales.balancesOf(offer, caller.id());
+        var rules = actions.rulesOf(offer, caller.id(), balances);
         var items =
                 offer.items().stream()
                         .filter(it -> it.offers().sentAt() != null)
-                        .flatMap(it -> ownItem(it, customer))
+                        .flatMap(it -> ownItem(it, balances.apply(it), rules, caller))
                         .toList();
         if (items.isEmpty()) {
             return Stream.empty();
@@ -107,12 +115,17 @@ class AllocationController {
                         offer.cancellationMessage(),
                         first.share(),
                         plan.minimumBottles() == 0 ? null : plan.minimumBottles(),
-                        items));
+                        items,
+                        new ShareActions(
+                                actions.order(offer.first(), rules, caller),
+                                actions.decline(offer.first(), rules),
+                                first.actions().requestMore(),
+                                first.actions().withdrawRequest())));
     }
 
-    private Stream<OwnItem> ownItem(Sale item, CustomerId customer) {
-        var balances = sales.recordsOf(item.id()).balancesOf(customer);
-        if (balances.shareOf(customer) == null) {
+    private Stream<OwnItem> ownItem(
+            Sale item, AllocationBalances balances, ShareRules rules, Caller caller) {
+        if (balances.shareOf(caller.id()) == null) {
             return Stream.empty();
         }
         return Stream.of(
@@ -121,7 +134,8 @@ class AllocationController {
                         Objects.requireNonNull(item.plan().price()),
                         stage(item),
                         item.cancellationMessage(),
-                        ShareView.of(customer, balances)));
+                        ShareView.of(caller.id(), balances),
+                        actions.request(item, rules, caller)));
     }
 
     private Stage stage(Sale allocation) {
@@ -190,7 +204,8 @@ class AllocationController {
     }
 
     private AllocationView view(Offer allocation) {
-        return AllocationView.of(allocation, item -> sales.recordsOf(item).balances());
+        return AllocationView.of(
+                allocation, item -> sales.recordsOf(item).balances(), actions::grant);
     }
 
     /// An allocation offered to the current customer. Top-level wine fields describe the first
@@ -210,6 +225,7 @@ class AllocationController {
     /// @param share the customer's share
     /// @param minimumBottles the minimum order size in bottles, if any
     /// @param items the wines offered to the customer
+    /// @param actions what the caller can do now
     record OwnAllocation(
             SaleId saleId,
             String name,
@@ -222,7 +238,22 @@ class AllocationController {
             @Nullable String cancellationMessage,
             @JsonUnwrapped ShareView share,
             @Nullable Integer minimumBottles,
-            @Nullable List<OwnItem> items) {}
+            @Nullable List<OwnItem> items,
+            ShareActions actions) {}
+
+    /// What the caller can do with a share now. An action is absent if its request would change
+    /// nothing.
+    ///
+    /// @param order `POST /api/sales/{id}/entries`. It is allowed if at least one choice of
+    ///   quantities would be accepted
+    /// @param leave `DELETE /api/sales/{id}/entries/me`, which declines the offer
+    /// @param requestMore `PUT /api/sales/{id}/allocation-requests/me`, for the first wine
+    /// @param withdrawRequest `DELETE /api/sales/{id}/allocation-requests/me`, for the first wine
+    record ShareActions(
+            ActionView order,
+            @Nullable ActionView leave,
+            ActionView requestMore,
+            @Nullable ActionView withdrawRequest) {}
 
     /// The customer's share of one wine.
     ///
@@ -233,12 +264,14 @@ class AllocationController {
     /// @param cancellationMessage the merchant's cancellation message; present only after
     ///   cancellation
     /// @param share the customer's share
+    /// @param actions what the caller can do with a request for this wine now
     record OwnItem(
             ProductId productId,
             long price,
             Stage status,
             @Nullable String cancellationMessage,
-            @JsonUnwrapped ShareView share) {}
+            @JsonUnwrapped ShareView share,
+            RequestActions actions) {}
 
     enum Stage {
         OPEN,

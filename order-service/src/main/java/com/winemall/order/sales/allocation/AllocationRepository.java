@@ -35,8 +35,8 @@ public class AllocationRepository {
 
     private static final String SHARES =
             """
-            select customer_id, position, quantity, requested, declined, removed,
-                   false as is_former_customer
+            select customer_id, position, quantity, requested, requested_beyond,
+                   requested_in_share, declined, removed, false as is_former_customer
             from allocation_share where allocation_id = :id
             """;
     private static final String DRAWS =
@@ -110,7 +110,14 @@ public class AllocationRepository {
         if (!effects.shares().isEmpty()) {
             SHARE_TABLE
                     .derive("allocation_id", "uuid", _ -> id)
-                    .only("position", "quantity", "requested", "declined", "removed")
+                    .only(
+                            "position",
+                            "quantity",
+                            "requested",
+                            "requested_beyond",
+                            "requested_in_share",
+                            "declined",
+                            "removed")
                     .store(jdbc, effects.shares().values());
         }
         if (!effects.unlisted().isEmpty()) {

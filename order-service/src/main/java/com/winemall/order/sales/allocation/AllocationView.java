@@ -11,10 +11,12 @@ import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.shares.AllocationBalances;
 import com.winemall.order.sales.web.AllocationStatus;
+import com.winemall.order.sales.web.GrantActions;
 import com.winemall.settings.payment.OfferedMethod;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -56,9 +58,17 @@ record AllocationView(
 
     /// @param balances the lookup for an item's balances, which returns null to omit the totals
     static AllocationView of(Offer offer, Function<SaleId, @Nullable AllocationBalances> balances) {
+        return of(offer, balances, (_, _) -> null);
+    }
+
+    /// @param actions the lookup for the actions on an item that has balances
+    static AllocationView of(
+            Offer offer,
+            Function<SaleId, @Nullable AllocationBalances> balances,
+            BiFunction<Sale, AllocationBalances, @Nullable GrantActions> actions) {
         var items =
                 offer.items().stream()
-                        .map(it -> AllocationItem.of(it, balances.apply(it.id())))
+                        .map(it -> AllocationItem.of(it, balances.apply(it.id()), actions))
                         .toList();
         var first = items.getFirst();
         var plan = offer.first().plan();
@@ -101,6 +111,7 @@ record AllocationView(
     /// @param cancellationMessage the merchant's cancellation message; present only after
     ///   cancellation
     /// @param totals the unit totals for this wine
+    /// @param actions what staff can do now; only in `GET /api/allocations/{id}`
     record AllocationItem(
             ProductId productId,
             int quantity,
@@ -109,9 +120,13 @@ record AllocationView(
             AllocationStatus status,
             @Nullable Integer available,
             @Nullable String cancellationMessage,
-            @Nullable AllocationTotals totals) {
+            @Nullable AllocationTotals totals,
+            @Nullable GrantActions actions) {
 
-        static AllocationItem of(Sale item, @Nullable AllocationBalances balances) {
+        static AllocationItem of(
+                Sale item,
+                @Nullable AllocationBalances balances,
+                BiFunction<Sale, AllocationBalances, @Nullable GrantActions> actions) {
             return new AllocationItem(
                     item.plan().productId(),
                     item.plan().quantity(),
@@ -120,7 +135,8 @@ record AllocationView(
                     AllocationStatus.of(item),
                     item.missing() > 0 ? item.available() : null,
                     item.cancellationMessage(),
-                    balances == null ? null : AllocationTotals.of(item, balances));
+                    balances == null ? null : AllocationTotals.of(item, balances),
+                    balances == null ? null : actions.apply(item, balances));
         }
     }
 

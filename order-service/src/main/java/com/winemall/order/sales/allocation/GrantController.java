@@ -6,10 +6,9 @@ import com.winemall.order.sales.allocation.ShareView.ShareOrder;
 import com.winemall.order.sales.core.allocation.AllocationOrder;
 import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.web.SaleFinder;
+import com.winemall.order.sales.web.SaleGate;
 import com.winemall.order.sales.web.SaleProblem;
 import com.winemall.order.sales.web.SaleProblemMapper;
-import com.winemall.order.shop.DataLossGate;
-import com.winemall.order.shop.HolidayCache;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.idempotency.IdempotencyService;
@@ -30,6 +29,7 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
@@ -52,8 +52,7 @@ class GrantController {
     private final SaleProblemMapper problemMapper;
     private final GranteeFinder grantees;
     private final IdempotencyService idempotency;
-    private final HolidayCache holidays;
-    private final DataLossGate dataLossGate;
+    private final SaleGate gate;
 
     GrantController(
             SaleFinder saleFinder,
@@ -61,15 +60,13 @@ class GrantController {
             SaleProblemMapper problemMapper,
             GranteeFinder grantees,
             IdempotencyService idempotency,
-            HolidayCache holidays,
-            DataLossGate dataLossGate) {
+            SaleGate gate) {
         this.saleFinder = saleFinder;
         this.saleChanges = saleChanges;
         this.problemMapper = problemMapper;
         this.grantees = grantees;
         this.idempotency = idempotency;
-        this.holidays = holidays;
-        this.dataLossGate = dataLossGate;
+        this.gate = gate;
     }
 
     /// @param id the sale ID
@@ -80,12 +77,15 @@ class GrantController {
                     """
                     Places an order from the units not assigned to any share or order. Fails with
                     `ADULT_CHECK_REQUIRED` if the customer has not passed age verification.
+                    Send `grantedBefore` so that two staff members, or two tabs, cannot both make
+                    the same grant.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
         "403 ADULT_CHECK_REQUIRED",
         "403 CONFLICT_OF_INTEREST",
         "404 SALE_NOT_FOUND",
+        "409 GRANTED_MEANWHILE",
         "409 OVER_ALLOCATED",
         "409 SHOP_ON_HOLIDAY",
         "409 WRONG_STATUS",
@@ -102,29 +102,34 @@ class GrantController {
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId,
             @Valid @RequestBody NewGrant body) {
-        holidays.requireOpen();
-        dataLossGate.requireNoDataLoss();
+        gate.requireSelling();
         var customer = grantees.find(body.email(), request.getHeader(HttpHeaders.AUTHORIZATION));
         return idempotency.once(
                 caller,
                 request,
                 productId == null ? body : List.of(productId, body),
                 () -> {
-                    var draw = place(id, productId, customer, body.quantity(), caller);
+                    var draw = place(id, productId, customer, body, caller);
                     return ResponseEntity.created(URI.create("/api/orders/" + draw.orderId()))
                             .body(ShareOrder.of(draw));
                 });
     }
 
     private AllocationOrder place(
-            UUID id, @Nullable UUID productId, CustomerId customer, int units, Caller staff) {
+            UUID id, @Nullable UUID productId, CustomerId customer, NewGrant grant, Caller staff) {
+        int grantedBefore = Objects.requireNonNullElse(grant.grantedBefore(), Integer.MAX_VALUE);
         return saleChanges
                 .change(
                         SaleFinder.itemOf(saleFinder.allocation(id), productId).id(),
                         it ->
                                 problemMapper.orderOrThrow(
                                         it.current(),
-                                        it.list().grantManually(customer, units, staff.name())))
+                                        it.list()
+                                                .grantOnce(
+                                                        customer,
+                                                        grant.quantity(),
+                                                        grantedBefore,
+                                                        staff.name())))
                 .orElseThrow(() -> SaleProblem.notFound(id));
     }
 
@@ -132,8 +137,12 @@ class GrantController {
     ///
     /// @param email the customer's email address
     /// @param quantity the number of units to grant
+    /// @param grantedBefore the customer's `grantedManually` in the list that the caller has read,
+    ///   or 0 if the customer is not on it. The request fails with `GRANTED_MEANWHILE` if it is
+    ///   higher now
     record NewGrant(
             @NotBlank @Size(max = 254) String email,
-            @NotNull @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer quantity)
+            @NotNull @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer quantity,
+            @Nullable @Min(0) Integer grantedBefore)
             implements StrictBody {}
 }

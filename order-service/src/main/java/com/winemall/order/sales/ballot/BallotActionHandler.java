@@ -3,22 +3,28 @@ package com.winemall.order.sales.ballot;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.firstcome.batches.EntryApi.Decision;
+import com.winemall.order.orders.limits.PackSizeRepository;
 import com.winemall.order.sales.core.ballot.Ballot;
 import com.winemall.order.sales.core.ballot.BallotEntry;
+import com.winemall.order.sales.core.ballot.BallotEntryRules;
 import com.winemall.order.sales.core.ballot.BallotLot;
 import com.winemall.order.sales.core.sale.BallotTerms;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SaleRejection;
+import com.winemall.order.sales.web.ActionGuard;
 import com.winemall.order.sales.web.CustomerActionHandler;
 import com.winemall.order.sales.web.EnterSale;
 import com.winemall.order.sales.web.EntryView;
 import com.winemall.order.sales.web.EntryView.EntryItem;
+import com.winemall.order.sales.web.RequestActions;
 import com.winemall.order.sales.web.SaleFinder;
+import com.winemall.order.sales.web.SaleGate;
 import com.winemall.order.sales.web.SaleProblem;
 import com.winemall.order.sales.web.SaleProblemMapper;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
+import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -36,18 +42,27 @@ public class BallotActionHandler implements CustomerActionHandler {
     private final SaleFinder saleFinder;
     private final SaleProblemMapper problemMapper;
     private final BallotReceiptSigner receipts;
+    private final SaleGate gate;
+    private final PackSizeRepository packSizes;
+    private final Clock clock;
 
     BallotActionHandler(
             EnterBallotHandler enterHandler,
             BallotRepository ballots,
             SaleFinder saleFinder,
             SaleProblemMapper problemMapper,
-            BallotReceiptSigner receipts) {
+            BallotReceiptSigner receipts,
+            SaleGate gate,
+            PackSizeRepository packSizes,
+            Clock clock) {
         this.enterHandler = enterHandler;
         this.ballots = ballots;
         this.saleFinder = saleFinder;
         this.problemMapper = problemMapper;
         this.receipts = receipts;
+        this.gate = gate;
+        this.packSizes = packSizes;
+        this.clock = clock;
     }
 
     public List<Decision> enter(List<EnterSale> entries) {
@@ -71,10 +86,23 @@ public class BallotActionHandler implements CustomerActionHandler {
 
     @Override
     public EntryView entryOf(Sale ballot, Caller caller) {
-        return view(
-                saleFinder.offer(ballot.id().value()),
-                stored(ballot, caller.id()),
-                ballots.recordsOf(ballot.id()).progress());
+        var rules = rulesOf(saleFinder.offer(ballot.id().value()));
+        return view(rules.offer(), stored(ballot, caller.id()), rules.progress())
+                .withLeave(
+                        ActionGuard.decide(
+                                () -> rules.checkOpen().ifPresent(it -> reject(ballot, it))));
+    }
+
+    @Override
+    public void checkEntry(EnterSale entry) {
+        rulesOf(entry.offer())
+                .checkLargestEntry(packSizes::of)
+                .ifPresent(it -> reject(entry.sale(), it));
+    }
+
+    private BallotEntryRules rulesOf(Offer offer) {
+        return new BallotEntryRules(
+                offer, ballots.recordsOf(offer.id()).progress(), clock.instant());
     }
 
     public String receiptOf(Sale ballot, Caller caller) {
@@ -143,17 +171,22 @@ public class BallotActionHandler implements CustomerActionHandler {
 
     @Override
     public OwnAllocationRequest requestOf(Sale ballot, Caller caller) {
-        return OwnAllocationRequest.NONE;
+        return new OwnAllocationRequest(
+                0,
+                null,
+                null,
+                new RequestActions(ActionGuard.decide(() -> request(ballot, caller, 1)), null));
     }
 
     @Override
     public void request(Sale ballot, Caller caller, int quantity) {
-        reject(ballot, new SaleRejection.WrongStatus("A ballot takes no requests"));
+        gate.requireForRequest(caller);
+        cancelRequest(ballot, caller);
     }
 
     @Override
     public void cancelRequest(Sale ballot, Caller caller) {
-        request(ballot, caller, 0);
+        reject(ballot, new SaleRejection.WrongStatus("A ballot takes no requests"));
     }
 
     void reject(Sale ballot, SaleRejection rejection) {

@@ -4,8 +4,6 @@ import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.sales.web.CustomerActionHandler.OwnAllocationRequest;
 import com.winemall.order.sales.web.NewAllocationRequest;
 import com.winemall.order.sales.web.SaleFinder;
-import com.winemall.order.shop.HolidayCache;
-import com.winemall.order.shop.ShopOpenGate;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
@@ -31,18 +29,10 @@ class AllocationRequestController {
 
     private final SaleFinder saleFinder;
     private final ActionsByKind actions;
-    private final HolidayCache holidays;
-    private final ShopOpenGate shopOpenGate;
 
-    AllocationRequestController(
-            SaleFinder saleFinder,
-            ActionsByKind actions,
-            HolidayCache holidays,
-            ShopOpenGate shopOpenGate) {
+    AllocationRequestController(SaleFinder saleFinder, ActionsByKind actions) {
         this.saleFinder = saleFinder;
         this.actions = actions;
-        this.holidays = holidays;
-        this.shopOpenGate = shopOpenGate;
     }
 
     /// @param id the sale ID
@@ -100,11 +90,10 @@ class AllocationRequestController {
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId,
             @Valid @RequestBody NewAllocationRequest body) {
-        shopOpenGate.requireOpenFor(caller);
-        holidays.requireOpen();
+
         var sale = SaleFinder.itemOf(saleFinder.offer(id), productId);
         actions.of(sale).request(sale, caller, body.quantity());
-        return OwnAllocationRequest.pending(body.quantity());
+        return actions.of(sale).requestOf(sale, caller);
     }
 
     /// @param id the sale ID

@@ -1,6 +1,8 @@
 package com.winemall.order.sales.entry;
 
 import com.winemall.order.orders.web.NoStaffDecision;
+import com.winemall.order.sales.core.sale.Sale;
+import com.winemall.order.sales.web.ActionGuard;
 import com.winemall.order.sales.web.EntryView;
 import com.winemall.order.sales.web.NewEntry;
 import com.winemall.order.sales.web.SaleFinder;
@@ -233,7 +235,8 @@ class EntryController {
             @RequestParam(defaultValue = "false") boolean optional) {
         var sale = saleFinder.get(id);
         try {
-            return ResponseEntity.ok(actions.of(sale).entryOf(sale, caller));
+            return ResponseEntity.ok(
+                    withOrderAction(actions.of(sale).entryOf(sale, caller), sale, caller));
         } catch (ProblemException e) {
             // Browsers log each 404 as an error.
             if (optional && e.problem().equals(SaleProblem.ENTRY_NOT_FOUND)) {
@@ -241,5 +244,18 @@ class EntryController {
             }
             throw e;
         }
+    }
+
+    /// A customer who waits for every wine has nothing to enter for. These are the thousands who
+    /// poll their positions.
+    private EntryView withOrderAction(EntryView entry, Sale sale, Caller caller) {
+        var id = sale.id().value();
+        if (entry.waitlistCount() == saleFinder.offer(id).items().size()) {
+            return entry;
+        }
+        return entry.withOrder(
+                ActionGuard.decide(() ->
+                        actions.of(sale)
+                                .checkEntry(validator.check(id, caller, null, null, null, null))));
     }
 }

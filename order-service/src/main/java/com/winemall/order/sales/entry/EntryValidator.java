@@ -10,10 +10,7 @@ import com.winemall.order.sales.web.EnterSale;
 import com.winemall.order.sales.web.NewEntry;
 import com.winemall.order.sales.web.NewEntry.NewEntryItem;
 import com.winemall.order.sales.web.SaleFinder;
-import com.winemall.order.shop.DataLossGate;
-import com.winemall.order.shop.HolidayCache;
-import com.winemall.order.shop.ShopOpenGate;
-import com.winemall.starter.security.age.AgeCheck;
+import com.winemall.order.sales.web.SaleGate;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import java.time.Instant;
@@ -30,25 +27,13 @@ import org.springframework.stereotype.Component;
 class EntryValidator {
 
     private final SaleFinder saleFinder;
-    private final AgeCheck age;
-    private final ShopOpenGate shopOpenGate;
-    private final HolidayCache holidays;
-    private final DataLossGate dataLossGate;
     private final StaffDecisionRepository decisions;
+    private final SaleGate gate;
 
-    EntryValidator(
-            SaleFinder saleFinder,
-            AgeCheck age,
-            ShopOpenGate shopOpenGate,
-            HolidayCache holidays,
-            DataLossGate dataLossGate,
-            StaffDecisionRepository decisions) {
+    EntryValidator(SaleFinder saleFinder, StaffDecisionRepository decisions, SaleGate gate) {
         this.saleFinder = saleFinder;
-        this.age = age;
-        this.shopOpenGate = shopOpenGate;
-        this.holidays = holidays;
-        this.dataLossGate = dataLossGate;
         this.decisions = decisions;
+        this.gate = gate;
     }
 
     /// Needs no database for a customer while the sale is cached.
@@ -71,11 +56,7 @@ class EntryValidator {
         if (quantity < 1) {
             throw ProblemException.invalid("quantity", "must be greater than or equal to 1");
         }
-        age.requireForOrdering(caller);
-        caller.requireConfirmedEmail();
-        shopOpenGate.requireOpenFor(caller);
-        holidays.requireOpen();
-        dataLossGate.requireNoDataLoss();
+        gate.requireForEntry(caller);
         var offer = saleFinder.offer(saleId);
         if (caller.staffAccount() && offer.first().isBallot()) {
             throw new ProblemException(

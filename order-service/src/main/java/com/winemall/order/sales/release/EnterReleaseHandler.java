@@ -13,6 +13,7 @@ import com.winemall.order.orders.queries.BuyerRepository;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.web.EnterSale;
+import com.winemall.order.sales.web.SaleProblem;
 import com.winemall.starter.IdGenerator;
 import java.time.Clock;
 import java.util.BitSet;
@@ -73,6 +74,21 @@ public class EnterReleaseHandler {
                                         .<AdmissionAttempt>map(AdmissionAttempt.Decided::new)
                                         .map(CompletableFuture::completedFuture))
                 .toList();
+    }
+
+    /// Decides about the customer's largest entry as [#handleAll] would, and changes nothing.
+    ///
+    /// @return empty if the entry would be taken
+    /// @throws ProblemException if the customer is not eligible
+    Optional<AdmissionResult> check(EnterSale validated) {
+        var entry = validated.forMost(ids.next().toString());
+        if (forPool(List.of(entry)).test(entry)) {
+            return admissions.check(entry.sale().id().value(), arrival(entry));
+        }
+        if (isOpen(entry)) {
+            throw SaleProblem.ineligible();
+        }
+        return Optional.of(notOpen(entry));
     }
 
     /// Rejects the customers who have no admission if the release is sold out, and adds them to the
@@ -149,12 +165,13 @@ public class EnterReleaseHandler {
             recordRejection(entry, EntryOutcome.INELIGIBLE);
             return Optional.empty();
         }
-        return Optional.of(
-                finish(
-                        entry,
-                        entry.offer().items().stream().allMatch(it -> it.status().isOver())
-                                ? new AdmissionResult.Closed()
-                                : new AdmissionResult.NotOpen()));
+        return Optional.of(finish(entry, notOpen(entry)));
+    }
+
+    private static AdmissionResult notOpen(EnterSale entry) {
+        return entry.offer().items().stream().allMatch(it -> it.status().isOver())
+                ? new AdmissionResult.Closed()
+                : new AdmissionResult.NotOpen();
     }
 
     private AdmissionAttempt finish(EnterSale entry, AdmissionAttempt attempt) {

@@ -26,6 +26,30 @@ public class EntryHistoryRepository implements RetentionPolicyProvider {
 
     private static final Duration RETENTION_AFTER_END = Duration.ofDays(30);
 
+    /// A granted order has no admission of its own, and takes the number of its customer's first
+    /// one.
+    private static final String HOLDERS =
+            """
+            with holder as (
+                select admission.number, admission.person as customer_id,
+                       admission.reference as order_id, admission.quantity,
+                       sale_order.status as order_status,
+                       admission.admitted_at as since, sale_order.payment_due_at
+                from admission
+                join pool_item using (pool_id, item)
+                join sale_order on sale_order.id = admission.reference and sale_id = :sale
+                where item_id = :sale and admission.state = 'ADMITTED'
+                union all
+                select (select coalesce(min(number), 0)
+                        from admission join pool_item using (pool_id, item)
+                        where item_id = :sale and number is not null and person = customer_id),
+                       customer_id, order_id, granted_order.quantity, status, placed_at,
+                       payment_due_at
+                from allocation_request
+                join granted_order on granted_order.id = order_id
+                where sale_id = :sale and is_unpaid)
+            """;
+
     private final JdbcClient jdbc;
     private final IdGenerator ids;
     private final Clock clock;
@@ -104,29 +128,24 @@ public class EntryHistoryRepository implements RetentionPolicyProvider {
     }
 
     /// Customers whose bottles of one item are set aside and not paid for, in the order of their
-    /// numbers.
+    /// numbers. That includes the bottles of granted requests.
     ///
     /// @param paging the page request, whose cursor is a holder's order ID
     public List<Holder> holders(SaleId sale, Paging paging) {
         return jdbc.sql(
-                        """
-                        select admission.number, admission.person as customer_id,
-                               admission.reference as order_id, admission.quantity,
-                               sale_order.status as order_status,
-                               admission.admitted_at as since, sale_order.payment_due_at
-                        from admission
-                        join pool_item using (pool_id, item)
-                        join sale_order on sale_order.id = admission.reference and sale_id = :sale
-                        where item_id = :sale
-                          and admission.state = 'ADMITTED'
-                          and (:after::uuid is null
-                               or admission.number > (select min(number)
-                                                  from admission
-                                                  where reference = :after::uuid))
-                        order by admission.number
-                        offset :offset
-                        limit :size
-                        """)
+                        HOLDERS
+                                + """
+                                select number, customer_id, order_id, quantity, order_status, since, payment_due_at
+                                from holder
+                                where :after::uuid is null
+                                   or (number, order_id) > (
+                                       coalesce((select min(number) from admission where reference = :after::uuid),
+                                                (select number from holder where order_id = :after::uuid)),
+                                       :after::uuid)
+                                order by number, order_id
+                                offset :offset
+                                limit :size
+                                """)
                 .param("sale", sale.value())
                 .param("after", paging.after())
                 .param("offset", paging.offset())
@@ -136,11 +155,7 @@ public class EntryHistoryRepository implements RetentionPolicyProvider {
     }
 
     public long countHolders(SaleId sale) {
-        return jdbc.sql(
-                        """
-                        select count(*) from admission join pool_item using (pool_id, item)
-                        where item_id = :sale and admission.state = 'ADMITTED'
-                        """)
+        return jdbc.sql(HOLDERS + "select count(*) from holder")
                 .param("sale", sale.value())
                 .query(Long.class)
                 .single();
@@ -173,7 +188,8 @@ public class EntryHistoryRepository implements RetentionPolicyProvider {
 
     /// A customer with reserved, unpaid units in a release.
     ///
-    /// @param number the admission sequence number, starting at 1
+    /// @param number the admission sequence number, starting at 1. A granted allocation request has
+    ///   that of the customer's first order
     /// @param customerId the customer ID
     /// @param orderId the order ID
     /// @param quantity the number of units reserved

@@ -5,6 +5,7 @@ import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.Lot;
 import com.winemall.firstcome.receipt.AdmissionReceiptSigner;
+import com.winemall.order.orders.web.ActionView;
 import com.winemall.order.sales.core.sale.Eligibility;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.web.EntryView;
@@ -27,6 +28,8 @@ import org.springframework.stereotype.Component;
 @Component
 public class EntryResponseMapper {
 
+    private static final ActionView NOT_WAITING = ActionView.blockedBy(SaleProblem.NOT_WAITING);
+
     private final AdmissionReceiptSigner receipts;
 
     EntryResponseMapper(AdmissionReceiptSigner receipts) {
@@ -43,8 +46,8 @@ public class EntryResponseMapper {
                             .body(admitted(offer, it));
             case AdmissionResult.Waitlisted it ->
                     ResponseEntity.accepted().body(waitlisted(offer, it));
-            case AdmissionResult.Queued(var position, var ticket, var wait) -> {
-                var view = EntryView.queued(position, ticket, wait);
+            case AdmissionResult.Queued it -> {
+                var view = queued(it);
                 yield ResponseEntity.accepted()
                         .header(HttpHeaders.RETRY_AFTER, String.valueOf(view.retryAfter()))
                         .body(view);
@@ -100,17 +103,25 @@ public class EntryResponseMapper {
                         order,
                         Objects.requireNonNull(admitted.admission().number()),
                         receipts.receipt(admitted.lines()))
-                .withItems(items(offer, units, admitted.positions(), order));
+                .withItems(items(offer, units, admitted.positions(), order))
+                .withLeave(admitted.positions().isEmpty() ? NOT_WAITING : ActionView.ALLOWED);
     }
 
     EntryView waitlisted(Offer offer, AdmissionResult.Waitlisted waiting) {
         return EntryView.waitlisted(waiting.position())
-                .withItems(items(offer, Map.of(), waiting.positions(), null));
+                .withItems(items(offer, Map.of(), waiting.positions(), null))
+                .withLeave(ActionView.ALLOWED);
+    }
+
+    static EntryView queued(AdmissionResult.Queued queued) {
+        return EntryView.queued(queued.position(), queued.ticket(), queued.retryAfter())
+                .withLeave(ActionView.ALLOWED);
     }
 
     EntryView inLottery(Offer offer, Lot lot) {
         return EntryView.inLottery(lot.drawAt(), receipts.receipt(lot), lot.acceptsFewer())
-                .withItems(items(offer, lot.units(), Map.of(), null));
+                .withItems(items(offer, lot.units(), Map.of(), null))
+                .withLeave(ActionView.ALLOWED);
     }
 
     private static List<EntryItem> items(

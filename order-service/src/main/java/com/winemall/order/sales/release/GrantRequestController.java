@@ -7,11 +7,12 @@ import com.winemall.order.orders.OrderWatcherRegistry;
 import com.winemall.order.sales.core.allocation.AllocationRequest;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.release.GrantRequestHandler.Outcome;
+import com.winemall.order.sales.web.ActionGuard;
+import com.winemall.order.sales.web.GrantActions;
 import com.winemall.order.sales.web.NewAllocationRequest;
 import com.winemall.order.sales.web.SaleFinder;
+import com.winemall.order.sales.web.SaleGate;
 import com.winemall.order.sales.web.SaleProblem;
-import com.winemall.order.shop.DataLossGate;
-import com.winemall.order.shop.HolidayCache;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
@@ -47,25 +48,22 @@ class GrantRequestController {
     private final GrantRequestHandler grantHandler;
     private final OrderWatcherRegistry watchers;
     private final SaleFinder saleFinder;
-    private final HolidayCache holidays;
-    private final DataLossGate dataLossGate;
     private final IdGenerator ids;
+    private final SaleGate gate;
 
     GrantRequestController(
             AllocationRequestRepository requests,
             GrantRequestHandler grantHandler,
             OrderWatcherRegistry watchers,
             SaleFinder saleFinder,
-            HolidayCache holidays,
-            DataLossGate dataLossGate,
-            IdGenerator ids) {
+            IdGenerator ids,
+            SaleGate gate) {
         this.requests = requests;
         this.grantHandler = grantHandler;
         this.watchers = watchers;
         this.saleFinder = saleFinder;
-        this.holidays = holidays;
-        this.dataLossGate = dataLossGate;
         this.ids = ids;
+        this.gate = gate;
     }
 
     /// @param id the sale ID
@@ -84,9 +82,10 @@ class GrantRequestController {
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId,
             @Valid Paging paging) {
-        var sale = itemOfRelease(id, productId).id();
-        var page = requests.page(sale, paging.after(), paging.offset(), paging.size());
-        return PageOf.of(page, paging, () -> requests.count(sale)).map(AllocationRequestView::of);
+        var release = itemOfRelease(id, productId);
+        var page = requests.page(release.id(), paging.after(), paging.offset(), paging.size());
+        return PageOf.of(page, paging, () -> requests.count(release.id()))
+                .map(it -> view(release, it));
     }
 
     /// Waits a few seconds for the saga, so that the response shows whether stock was still
@@ -122,43 +121,57 @@ class GrantRequestController {
             @RequestParam(required = false) @Nullable UUID productId,
             @PathVariable UUID allocationRequestId,
             @Valid @RequestBody NewAllocationRequest body) {
-        holidays.requireOpen();
-        dataLossGate.requireNoDataLoss();
+        gate.requireSelling();
+        var release = itemOfRelease(id, productId);
         var orderId = new OrderId(ids.next());
         try (var watch = watchers.watch(orderId)) {
-            return switch (grantHandler.handle(
-                    itemOfRelease(id, productId), allocationRequestId, body.quantity(), orderId)) {
-                case Outcome.Granted(var request, var order) -> {
-                    if (watch.await(DECISION_TIMEOUT, order).status().isEnded()) {
-                        throw notEnoughStock();
-                    }
-                    yield AllocationRequestView.of(request);
-                }
-                case Outcome.NoStock _ -> throw notEnoughStock();
-                case Outcome.NotFound _ ->
-                        throw new ProblemException(
-                                SaleProblem.ALLOCATION_REQUEST_NOT_FOUND,
-                                "The customer may have withdrawn the request or deleted the account");
-                case Outcome.AlreadyGranted(var before) ->
-                        throw new ProblemException(
-                                SaleProblem.ALLOCATION_REQUEST_GRANTED,
-                                "The request has the order " + before,
-                                Map.of("orderId", before));
-                case Outcome.TooMany(var requested) ->
-                        throw ProblemException.invalid("quantity", "must be at most " + requested);
-                case Outcome.NotClosed _ ->
-                        throw new ProblemException(
-                                SaleProblem.SALE_NOT_CLOSED,
-                                "Requests are granted from what the sale has left");
-                case Outcome.SaleCancelled _ ->
-                        throw new ProblemException(
-                                SaleProblem.WRONG_STATUS, "The sale was cancelled");
-                case Outcome.Paused _ ->
-                        throw new ProblemException(
-                                SaleProblem.CUSTOMER_OWES_PAYMENTS,
-                                "Too many orders of the customer have just ended unpaid. Try again later");
-            };
+            var granted =
+                    grantedOrThrow(
+                            grantHandler.handle(
+                                    release, allocationRequestId, body.quantity(), orderId));
+            if (watch.await(DECISION_TIMEOUT, granted.order()).status().isEnded()) {
+                throw notEnoughStock();
+            }
+            return view(release, granted.request());
         }
+    }
+
+    private AllocationRequestView view(Sale release, AllocationRequest request) {
+        var grant =
+                ActionGuard.decide(() -> {
+                    gate.requireSelling();
+                    GrantRequestHandler.check(release, request, 1)
+                            .ifPresent(GrantRequestController::grantedOrThrow);
+                });
+        return AllocationRequestView.of(request, new GrantActions(grant));
+    }
+
+    private static Outcome.Granted grantedOrThrow(Outcome outcome) {
+        return switch (outcome) {
+            case Outcome.Granted granted -> granted;
+            case Outcome.NoStock _ -> throw notEnoughStock();
+            case Outcome.NotFound _ ->
+                    throw new ProblemException(
+                            SaleProblem.ALLOCATION_REQUEST_NOT_FOUND,
+                            "The customer may have withdrawn the request or deleted the account");
+            case Outcome.AlreadyGranted(var before) ->
+                    throw new ProblemException(
+                            SaleProblem.ALLOCATION_REQUEST_GRANTED,
+                            "The request has the order " + before,
+                            Map.of("orderId", before));
+            case Outcome.TooMany(var requested) ->
+                    throw ProblemException.invalid("quantity", "must be at most " + requested);
+            case Outcome.NotClosed _ ->
+                    throw new ProblemException(
+                            SaleProblem.SALE_NOT_CLOSED,
+                            "Requests are granted from what the sale has left");
+            case Outcome.SaleCancelled _ ->
+                    throw new ProblemException(SaleProblem.WRONG_STATUS, "The sale was cancelled");
+            case Outcome.Paused _ ->
+                    throw new ProblemException(
+                            SaleProblem.CUSTOMER_OWES_PAYMENTS,
+                            "Too many orders of the customer have just ended unpaid. Try again later");
+        };
     }
 
     private static ProblemException notEnoughStock() {
@@ -179,6 +192,7 @@ class GrantRequestController {
     /// @param requestedAt when the request was made
     /// @param granted the number of units granted, if any
     /// @param orderId the ID of the order placed for the request, if any
+    /// @param actions what staff can do now. The stock is checked only by the request
     record AllocationRequestView(
             UUID id,
             SaleId saleId,
@@ -186,9 +200,10 @@ class GrantRequestController {
             int quantity,
             Instant requestedAt,
             @Nullable Integer granted,
-            @Nullable OrderId orderId) {
+            @Nullable OrderId orderId,
+            GrantActions actions) {
 
-        static AllocationRequestView of(AllocationRequest it) {
+        static AllocationRequestView of(AllocationRequest it, GrantActions actions) {
             return new AllocationRequestView(
                     it.id(),
                     it.saleId(),
@@ -196,7 +211,8 @@ class GrantRequestController {
                     it.quantity(),
                     it.requestedAt(),
                     it.granted(),
-                    it.orderId());
+                    it.orderId(),
+                    actions);
         }
     }
 }

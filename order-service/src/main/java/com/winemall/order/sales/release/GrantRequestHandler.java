@@ -17,6 +17,7 @@ import com.winemall.order.shop.StockClient;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,22 +69,13 @@ public class GrantRequestHandler {
     private Outcome grant(
             Sale release, UUID requestId, int quantity, boolean isShort, OrderId orderId) {
         var saleId = release.id();
-        if (release.cancellation() != null) {
-            return new Outcome.SaleCancelled();
-        }
         var request = requests.lock(saleId, requestId).orElse(null);
         if (request == null) {
             return new Outcome.NotFound();
         }
-        if (request.orderId() != null) {
-            return new Outcome.AlreadyGranted(request.orderId());
-        }
-        if (quantity > request.quantity()) {
-            return new Outcome.TooMany(request.quantity());
-        }
-
-        if (release.status() != SaleStatus.CLOSED) {
-            return new Outcome.NotClosed();
+        var rejection = check(release, request, quantity);
+        if (rejection.isPresent()) {
+            return rejection.get();
         }
         if (isShort) {
             return new Outcome.NoStock();
@@ -100,6 +92,22 @@ public class GrantRequestHandler {
                 .addKeyValue("quantity", quantity)
                 .log("request granted");
         return new Outcome.Granted(granted, order);
+    }
+
+    /// Returns why the state of the release or of the request does not allow this grant.
+    static Optional<Outcome> check(Sale release, AllocationRequest request, int quantity) {
+        if (release.cancellation() != null) {
+            return Optional.of(new Outcome.SaleCancelled());
+        }
+        if (request.orderId() != null) {
+            return Optional.of(new Outcome.AlreadyGranted(request.orderId()));
+        }
+        if (quantity > request.quantity()) {
+            return Optional.of(new Outcome.TooMany(request.quantity()));
+        }
+        return release.status() == SaleStatus.CLOSED
+                ? Optional.empty()
+                : Optional.of(new Outcome.NotClosed());
     }
 
     private Order order(OrderId id, AllocationRequest request, int quantity, Sale release) {

@@ -6,14 +6,19 @@ import com.winemall.firstcome.pool.AdmissionStatus;
 import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.order.sales.core.allocation.AllocationRequest;
 import com.winemall.order.sales.core.sale.Sale;
+import com.winemall.order.sales.web.ActionGuard;
 import com.winemall.order.sales.web.CustomerActionHandler;
+import com.winemall.order.sales.web.EnterSale;
 import com.winemall.order.sales.web.EntryView;
+import com.winemall.order.sales.web.RequestActions;
 import com.winemall.order.sales.web.SaleFinder;
+import com.winemall.order.sales.web.SaleGate;
 import com.winemall.order.sales.web.SaleProblem;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import java.time.Clock;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// A customer's requests to a release, other than the entry itself.
@@ -26,6 +31,8 @@ public class ReleaseActionHandler implements CustomerActionHandler {
     private final AllocationRequestRepository requests;
     private final IdGenerator ids;
     private final Clock clock;
+    private final EnterReleaseHandler enterHandler;
+    private final SaleGate gate;
 
     ReleaseActionHandler(
             AdmissionService admissions,
@@ -33,7 +40,9 @@ public class ReleaseActionHandler implements CustomerActionHandler {
             SaleFinder saleFinder,
             AllocationRequestRepository requests,
             IdGenerator ids,
-            Clock clock) {
+            Clock clock,
+            EnterReleaseHandler enterHandler,
+            SaleGate gate) {
 
         this.admissions = admissions;
         this.responseMapper = responseMapper;
@@ -41,6 +50,8 @@ public class ReleaseActionHandler implements CustomerActionHandler {
         this.requests = requests;
         this.ids = ids;
         this.clock = clock;
+        this.enterHandler = enterHandler;
+        this.gate = gate;
     }
 
     @Override
@@ -50,14 +61,21 @@ public class ReleaseActionHandler implements CustomerActionHandler {
             case AdmissionResult.Admitted it -> responseMapper.admitted(offer, it);
 
             case AdmissionResult.Waitlisted it -> responseMapper.waitlisted(offer, it);
-            case AdmissionResult.Queued(var position, var ticket, var wait) ->
-                    EntryView.queued(position, ticket, wait);
+            case AdmissionResult.Queued it -> EntryResponseMapper.queued(it);
             case AdmissionResult.InLottery(var lot) -> responseMapper.inLottery(offer, lot);
             case AdmissionStatus.NotEntered _ ->
                     throw new ProblemException(
                             SaleProblem.ENTRY_NOT_FOUND, "Your entry does not exist, or has ended");
             case AdmissionResult.NotReady _ -> throw EntryResponseMapper.notReady();
         };
+    }
+
+    /// The mapper throws the problem of each result that is a rejection.
+    @Override
+    public void checkEntry(EnterSale entry) {
+        enterHandler
+                .check(entry)
+                .ifPresent(it -> responseMapper.of(entry.offer(), it, entry.eligibility()));
     }
 
     /// Leaves the waitlist, the entry queue or the lottery.
@@ -86,34 +104,56 @@ public class ReleaseActionHandler implements CustomerActionHandler {
 
     @Override
     public OwnAllocationRequest requestOf(Sale release, Caller caller) {
-        return requests.find(release.id(), caller.id())
-                .map(request ->
-                        new OwnAllocationRequest(
-                                request.quantity(), request.granted(), request.orderId()))
-                .orElse(OwnAllocationRequest.NONE);
+        var request = requests.find(release.id(), caller.id()).orElse(null);
+        var requestMore =
+                ActionGuard.decide(() -> {
+                    requireMayRequest(release, caller);
+                    requireNotGranted(request);
+                });
+        return request == null
+                ? new OwnAllocationRequest(0, null, null, new RequestActions(requestMore, null))
+                : new OwnAllocationRequest(
+                        request.quantity(),
+                        request.granted(),
+                        request.orderId(),
+                        new RequestActions(
+                                requestMore, ActionGuard.decide(() -> requireNotGranted(request))));
     }
 
     @Override
     public void request(Sale release, Caller caller, int quantity) {
-        if (!requests.canRequest(release.id(), caller.id())) {
-            throw new ProblemException(
-                    SaleProblem.ENTRY_NOT_FOUND,
-                    "Only customers who have an order of the sale can request more");
-        }
+        requireMayRequest(release, caller);
         if (!requests.put(
                 AllocationRequest.pending(
                         ids.next(), release.id(), caller.id(), quantity, clock.instant()))) {
-            throw new ProblemException(
-                    SaleProblem.ALLOCATION_REQUEST_GRANTED, "A sale has one request per customer");
+            throw granted();
         }
     }
 
     @Override
     public void cancelRequest(Sale release, Caller caller) {
         requests.remove(release.id(), caller.id());
-        if (requests.find(release.id(), caller.id()).isPresent()) {
+        requireNotGranted(requests.find(release.id(), caller.id()).orElse(null));
+    }
+
+    private void requireMayRequest(Sale release, Caller caller) {
+        gate.requireForRequest(caller);
+        if (!requests.canRequest(release.id(), caller.id())) {
             throw new ProblemException(
-                    SaleProblem.ALLOCATION_REQUEST_GRANTED, "Cancel the order instead");
+                    SaleProblem.ENTRY_NOT_FOUND,
+                    "Only customers who have an order of the sale can request more");
         }
+    }
+
+    private static void requireNotGranted(@Nullable AllocationRequest request) {
+        if (request != null && request.orderId() != null) {
+            throw granted();
+        }
+    }
+
+    private static ProblemException granted() {
+        return new ProblemException(
+                SaleProblem.ALLOCATION_REQUEST_GRANTED,
+                "A sale has one request per customer. To give up its units, cancel the order");
     }
 }

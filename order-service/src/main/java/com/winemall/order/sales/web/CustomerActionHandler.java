@@ -11,7 +11,14 @@ import org.jspecify.annotations.Nullable;
 /// the request is rejected.
 public interface CustomerActionHandler {
 
+    /// Returns the entry with the action `leave`.
     EntryView entryOf(Sale sale, Caller caller);
+
+    /// Applies the checks of an entry to the most that its customer could request, and changes
+    /// nothing.
+    ///
+    /// @param entry a validated entry, whose quantities are ignored
+    void checkEntry(EnterSale entry);
 
     void leave(Sale sale, Caller caller);
 
@@ -31,13 +38,10 @@ public interface CustomerActionHandler {
     /// @param quantity the number of units requested; 0 if there is no request
     /// @param granted the number of units granted, if any
     /// @param orderId the ID of the most recent order placed for the request
+    /// @param actions what the caller can do now
     record OwnAllocationRequest(
-            int quantity, @Nullable Integer granted, @Nullable OrderId orderId) {
-
-        public static final OwnAllocationRequest NONE = pending(0);
-
-        public static OwnAllocationRequest pending(int quantity) {
-            return new OwnAllocationRequest(quantity, null, null);
-        }
-    }
+            int quantity,
+            @Nullable Integer granted,
+            @Nullable OrderId orderId,
+            RequestActions actions) {}
 }

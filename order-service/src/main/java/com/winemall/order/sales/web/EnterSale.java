@@ -6,8 +6,10 @@ import com.winemall.order.sales.core.sale.Eligibility;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.tokens.AccountPeriod;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// A customer's request for units of an offer.
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param key a retry with the same key gets the same result
 /// @param ticket the entry queue ticket
 /// @param arrivedAt when the entry arrived at the gateway; null for now
+@RecordBuilder
 public record EnterSale(
         Offer offer,
         CustomerId customerId,
@@ -33,11 +36,24 @@ public record EnterSale(
         boolean acceptsFewer,
         @Nullable String key,
         @Nullable String ticket,
-        @Nullable Instant arrivedAt) {
+        @Nullable Instant arrivedAt)
+        implements EnterSaleBuilder.With {
 
     /// Returns the first item, which has the offer's id and its shared terms.
     public Sale sale() {
         return offer.first();
+    }
+
+    /// Returns the entry that is most likely to be accepted: it takes what is available of each
+    /// wine, up to the customer's limit.
+    public EnterSale forMost(String unusedKey) {
+        var limits =
+                offer.items().stream()
+                        .collect(
+                                Collectors.toMap(
+                                        Sale::id,
+                                        it -> it.tierSchedule().perCustomer(eligibility)));
+        return with().quantities(limits).acceptsFewer(true).key(unusedKey).build();
     }
 
     /// Returns 0 if the customer does not request this wine.

@@ -2,6 +2,7 @@ package com.winemall.order.sales.web;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
+import com.winemall.order.orders.web.ActionView;
 import com.winemall.order.sales.core.allocation.AllocationOrder;
 import com.winemall.order.sales.core.ballot.BallotEntry;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// @param acceptsFewer whether the customer accepts fewer units; draw entries only
 /// @param excluded true if staff excluded the entry from a ballot; otherwise absent
 /// @param exclusionReason the reason given by staff; deleted when the ballot ends
+/// @param actions what the caller can do now. The response to a new entry has only `leave`, and
+///   only in a release
 @RecordBuilder
 public record EntryView(
         Outcome outcome,
@@ -40,7 +43,8 @@ public record EntryView(
         @Nullable List<EntryItem> items,
         @Nullable Boolean acceptsFewer,
         @Nullable Boolean excluded,
-        @Nullable String exclusionReason)
+        @Nullable String exclusionReason,
+        @Nullable EntryActions actions)
         implements EntryViewBuilder.With {
 
     /// One wine in a sale entry.
@@ -81,6 +85,21 @@ public record EntryView(
         QUEUED,
         /// The customer entered before the opening, and waits for the lottery's draw.
         IN_LOTTERY
+    }
+
+    /// Adds whether the customer can leave.
+    public EntryView withLeave(@Nullable ActionView leave) {
+        return withActions(new EntryActions(null, leave));
+    }
+
+    /// Adds whether the customer can enter again.
+    public EntryView withOrder(ActionView order) {
+        return withActions(new EntryActions(order, actions == null ? null : actions.leave()));
+    }
+
+    /// Returns the number of wines on whose waitlists the customer is.
+    public long waitlistCount() {
+        return items == null ? 0 : items.stream().filter(it -> it.position() != null).count();
     }
 
     public static EntryView admitted(OrderId orderId, long number, String receipt) {
@@ -135,7 +154,7 @@ public record EntryView(
     private static EntryViewBuilder of(Outcome outcome) {
         return new EntryView(
                         outcome, null, null, null, null, null, null, null, null, null, null, null,
-                        null)
+                        null, null)
                 .with();
     }
 }

@@ -42,6 +42,8 @@ public interface SaleProblem {
             new Problem("ALLOCATION_REQUEST_NOT_FOUND", 404, "Request not found");
     Problem ALLOCATION_REQUEST_GRANTED =
             new Problem("ALLOCATION_REQUEST_GRANTED", 409, "The request has been granted");
+    Problem GRANTED_MEANWHILE =
+            new Problem("GRANTED_MEANWHILE", 409, "The customer has been granted units since");
     Problem CUSTOMER_OWES_PAYMENTS =
             new Problem("CUSTOMER_OWES_PAYMENTS", 409, "The customer has too many unpaid orders");
     Problem NOT_WAITING = new Problem("NOT_WAITING", 404, "You have no waiting entry");

@@ -59,6 +59,13 @@ public class SaleProblemMapper {
         };
     }
 
+    /// @throws ProblemException if a rule has rejected the request
+    public void throwIfRejected(Sale sale, Optional<SaleRejection> rejection) {
+        if (rejection.isPresent()) {
+            throw problem(sale, rejection.get());
+        }
+    }
+
     public ProblemException problem(Sale sale, SaleRejection rejection) {
         return switch (rejection) {
             case SaleRejection.WrongStatus(var detail) -> {
@@ -134,6 +141,12 @@ public class SaleProblemMapper {
                     new ProblemException(SaleProblem.TERMS_PROMISED, detail, Map.of("term", term));
             case SaleRejection.LessThanTaken(_, var taken) ->
                     ProblemException.invalid("quantity", "must be at least " + taken);
+            case SaleRejection.GrantedMeanwhile(var granted) ->
+                    new ProblemException(
+                            SaleProblem.GRANTED_MEANWHILE,
+                            "The customer has %d manually granted units. Read the list again"
+                                    .formatted(granted),
+                            Map.of("grantedManually", granted));
             case SaleRejection.RequestGranted _ ->
                     new ProblemException(
                             SaleProblem.ALLOCATION_REQUEST_GRANTED, "Cancel the order instead");

@@ -3,6 +3,7 @@ package com.winemall.order.sales.entry;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.order.sales.web.SaleGate;
 import com.winemall.settings.law.AdultsOnly;
 import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;
@@ -19,7 +20,10 @@ class EntryValidatorTest {
 
     /// Neither rejection needs anything but the caller.
     private final EntryValidator validator =
-            new EntryValidator(null, new AgeCheck(() -> AdultsOnly.ORDER), null, null, null, null);
+            new EntryValidator(
+                    null,
+                    null,
+                    new SaleGate(new AgeCheck(() -> AdultsOnly.ORDER), null, null, null));
 
     @ParameterizedTest
     @CsvSource({"false, true, ADULT_CHECK_REQUIRED", "true, false, EMAIL_NOT_CONFIRMED"})

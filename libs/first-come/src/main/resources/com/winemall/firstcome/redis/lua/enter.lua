@@ -3,6 +3,9 @@
 local writer, steps_left, watermark = ARGV[1], tonumber(ARGV[2]), tonumber(ARGV[3]) or math.huge
 local ticket_seed, terms_count = ARGV[4], tonumber(ARGV[5]) or 0
 
+-- Without a writer, the script decides about one arrival and changes nothing. It replies POSSIBLE where it would write.
+local is_dry_run = writer == ''
+
 -- Most arrivals of a batch request the same, so each distinct set of terms is sent once, as these arguments.
 local TERMS = { 'minimum', 'accepts_fewer', 'ticket',
   -- How long before an opening the arrival takes part in the lottery.
@@ -271,11 +274,11 @@ local next_lot = first_lot()
 -- confirms a lot whose commit is still in progress.
 local function join_lottery(arrival, existing, opens)
   local first = arrival_of(arrival.lot)
+  local rejection = not first and reply_below_minimum(arrival, existing, opens)
+  if rejection or is_dry_run then
+    return rejection or { 'POSSIBLE' }
+  end
   if not first then
-    local rejection = reply_below_minimum(arrival, existing, opens)
-    if rejection then
-      return rejection
-    end
     first = arrival
     first.draw_at = digits(opens)
     for _, line in ipairs(first.lines) do
@@ -398,6 +401,7 @@ local function decide_lines(arrival, requested, existing)
       or counted_reply(arrival, 'soldOut', 'SOLD_OUT')
   end
   return #granted > 0 and reply_below_minimum(arrival, existing, now)
+    or is_dry_run and { 'POSSIBLE' }
     or not arrival.is_drawn and reply_of_entry_queue(arrival, #granted > 0)
     or admit_or_waitlist(arrival, existing, granted, to_waitlist)
 end
@@ -425,6 +429,26 @@ local function decide(arrival)
   local existing = is_known and admissions_of(arrival.person) or {}
   return is_known and reply_to_retry(arrival, requested, existing) or reply_of_pause(arrival, requested)
     or reply_over_limit(arrival, requested) or decide_lines(arrival, requested, existing)
+end
+
+local is_ready = (state == 'OPEN' or state == 'PAUSED') and not is_outdated(run)
+
+-- Lowers each line to what the person has not bought yet, unless that would leave nothing to request.
+local function lower_to_limits(arrival)
+  local existing = admissions_of(arrival.person)
+  local function rest_of(line)
+    return math.max(0, math.min(line.quantity, limit_of(line) - units_bought(with_item(existing, line.item))))
+  end
+  if #filter(arrival.lines, function(line) return rest_of(line) > 0 end) > 0 then
+    for _, line in ipairs(arrival.lines) do
+      line.quantity = rest_of(line)
+    end
+  end
+  return arrival
+end
+
+if is_dry_run then
+  return is_ready and decide(lower_to_limits(read_arrivals()[1])) or { state == 'CLOSED' and 'CLOSED' or 'NOT_READY' }
 end
 
 local entries_of_draw = {}
@@ -564,7 +588,6 @@ local function join_in_range(arrivals, first, line)
   return { 'RANGE', entry }, #people
 end
 
-local is_ready = (state == 'OPEN' or state == 'PAUSED') and not is_outdated(run)
 if is_ready then
   draw()
 end

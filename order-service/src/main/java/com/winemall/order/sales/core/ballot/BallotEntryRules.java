@@ -28,6 +28,16 @@ public record BallotEntryRules(Offer offer, Ballot progress, Instant now) {
         return checkOpen().or(() -> checkOffered(units, packSizes));
     }
 
+    /// Checks an entry for the most units of each wine that is open, or of all if none is.
+    public Optional<SaleRejection> checkLargestEntry(ToIntFunction<ProductId> packSizes) {
+        boolean isAnyOpen = offer.items().stream().anyMatch(it -> it.isOpen(now));
+        return checkEntry(
+                offer.items().stream()
+                        .map(it -> isAnyOpen && !it.isOpen(now) ? 0 : it.plan().perCustomer())
+                        .toList(),
+                packSizes);
+    }
+
     /// The minimum yields to what one customer can win of the wines that are open.
     private Optional<SaleRejection> checkOffered(
             List<Integer> units, ToIntFunction<ProductId> packSizes) {

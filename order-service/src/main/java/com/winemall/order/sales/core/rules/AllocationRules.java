@@ -4,6 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.order.sales.core.allocation.AllocationLogEntry.Action;
 import com.winemall.order.sales.core.allocation.AllocationOrder;
 import com.winemall.order.sales.core.allocation.Share;
+import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.sale.SaleStatus;
@@ -113,15 +114,14 @@ public final class AllocationRules implements AdmissionRules {
         } else if (before == null || before.removed() || before.quantity() != share.quantity()) {
             list.log(Action.LISTED, share.customerId(), share.quantity(), staff);
             offer(share);
-            if (before != null) {
-                countAgainstRequest(
-                        share.customerId(), share.quantity() - before.quantity(), staff);
+            if (before != null && before.requested() != share.requested()) {
+                list.log(Action.REQUESTED, share.customerId(), share.requested(), staff);
             }
         }
     }
 
-    /// Whatever staff give a customer fulfils the open part of the customer's request first.
-    private void countAgainstRequest(CustomerId customer, int given, @Nullable String staff) {
+    /// A manual grant fulfils the open part of the customer's request first.
+    private void countAgainstRequest(CustomerId customer, int given, String staff) {
         var share = Objects.requireNonNull(balances().shareOf(customer));
         int fulfilled =
                 Math.min(given, share.requested() - balances().drawn(customer, Action.GRANTED));
@@ -143,20 +143,40 @@ public final class AllocationRules implements AdmissionRules {
         }
     }
 
+    /// Returns why staff cannot grant these units. It needs no lock, so responses use it too.
+    public static Optional<SaleRejection> checkGrant(
+            Sale allocation, AllocationBalances balances, int quantity) {
+        if (allocation.cancellation() != null) {
+            return SaleRejection.wrongStatus("The allocation was cancelled");
+        }
+        if (!allocation.status().hasUnits()) {
+            return SaleRejection.wrongStatus("The allocation has no units");
+        }
+        int free = balances.free(allocation);
+        return quantity > free
+                ? Optional.of(new SaleRejection.TooFewUnits(quantity, free))
+                : Optional.empty();
+    }
+
+    /// Grants units unless the customer has been granted some that the staff member has not seen
+    /// (optimistic locking).
+    ///
+    /// @param grantedBefore the units of the customer's manual grants that the staff member knows
+    ///   of
+    public AllocationOrderResult grantOnce(
+            CustomerId customer, int quantity, int grantedBefore, String staff) {
+        int granted = balances().ordered(customer, Action.GRANTED_MANUALLY);
+        return granted > grantedBefore
+                ? new AllocationOrderResult.Rejected(new SaleRejection.GrantedMeanwhile(granted))
+                : grantManually(customer, quantity, staff);
+    }
+
     /// Places an order for a customer, of units that no share and no order has. That does not put
     /// the customer on the list.
     public AllocationOrderResult grantManually(CustomerId customer, int quantity, String staff) {
-        if (sale.current().cancellation() != null) {
-            return new AllocationOrderResult.Rejected(
-                    new SaleRejection.WrongStatus("The allocation was cancelled"));
-        }
-        if (!sale.status.hasUnits()) {
-            return new AllocationOrderResult.Rejected(
-                    new SaleRejection.WrongStatus("The allocation has no units"));
-        }
-        if (quantity > free()) {
-            return new AllocationOrderResult.Rejected(
-                    new SaleRejection.TooFewUnits(quantity, free()));
+        var rejection = checkGrant(sale.current(), balances(), quantity);
+        if (rejection.isPresent()) {
+            return new AllocationOrderResult.Rejected(rejection.get());
         }
         if (balances().shareOf(customer) == null) {
             list.put(Share.of(customer, 0, 0).unlisted(balances().shares().size(), 0));

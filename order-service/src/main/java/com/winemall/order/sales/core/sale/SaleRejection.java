@@ -50,6 +50,9 @@ public sealed interface SaleRejection {
 
     record RequestGranted() implements SaleRejection {}
 
+    /// @param granted the units that staff have granted to the customer manually
+    record GrantedMeanwhile(int granted) implements SaleRejection {}
+
     /// The sale cannot be deleted, because a customer was waitlisted or had an order, even if that
     /// order has ended since.
     record HasCustomers() implements SaleRejection {}

@@ -33,7 +33,7 @@ public final class LockedShares {
     }
 
     public LockedShare of(CustomerId customer) {
-        return new LockedShare(offer, customer, this::listOf, context.now());
+        return new LockedShare(offer, customer, this::listOf, context);
     }
 
     /// The log of an item may name an order that is among the effects of an earlier item.

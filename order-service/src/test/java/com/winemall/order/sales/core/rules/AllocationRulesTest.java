@@ -258,6 +258,59 @@ class AllocationRulesTest {
     }
 
     @Test
+    void a_request_survives_a_share_that_is_lowered_and_restored() {
+        stored.list(Map.of(KIM, 2));
+        request(KIM, 2);
+
+        stored.list(Map.of(KIM, 0));
+        assertThat(stored.shares.get(KIM).requested()).isEqualTo(2);
+        stored.list(Map.of(KIM, 2));
+
+        assertThat(stored.balances().deal(3)).isEqualTo(Map.of(KIM, 2));
+    }
+
+    @Test
+    void a_request_returns_when_a_raise_is_taken_back() {
+        stored.list(Map.of(KIM, 1));
+        request(KIM, 2);
+
+        stored.list(Map.of(KIM, 5));
+        assertThat(stored.shares.get(KIM).requested()).isZero();
+        stored.list(Map.of(KIM, 2));
+
+        assertThat(stored.balances().deal(3)).isEqualTo(Map.of(KIM, 1));
+    }
+
+    @Test
+    void an_unpaid_grant_leaves_the_share_open_and_an_unpaid_order_of_the_share_does_not() {
+        stored.list(Map.of(KIM, 2));
+        stored.change(it -> it.list().grantManually(KIM, 1, STAFF));
+
+        assertThat(checkOrder(KIM)).isEmpty();
+        take(KIM, 1);
+
+        assertThat(checkOrder(KIM))
+                .contains(new SaleRejection.AlreadyOrdered(stored.orders.getLast().id()));
+    }
+
+    @Test
+    void a_grant_is_refused_if_another_one_was_made_since_the_list_was_read() {
+        stored.list(Map.of(KIM, 1));
+        request(KIM, 4);
+        stored.change(it -> it.list().grantOnce(KIM, 2, 0, STAFF));
+
+        AllocationOrderResult second = stored.change(it -> it.list().grantOnce(KIM, 2, 0, STAFF));
+        AllocationOrderResult deliberate =
+                stored.change(it -> it.list().grantOnce(KIM, 1, 2, STAFF));
+
+        assertThat(second)
+                .isEqualTo(
+                        new AllocationOrderResult.Rejected(new SaleRejection.GrantedMeanwhile(2)));
+        assertThat(deliberate).isInstanceOf(AllocationOrderResult.Placed.class);
+        assertThat(stored.orders).extracting(it -> it.bill().units()).containsExactly(2, 1);
+    }
+
+    @Test
     void a_removed_customer_stays_removed_when_the_list_repeats_what_was_ordered() {
         stored.list(Map.of(KIM, 2, LEE, 1));
         take(KIM, 1);
@@ -616,6 +669,10 @@ class AllocationRulesTest {
 
     private AllocationOrderResult take(CustomerId customer, int quantity) {
         return stored.changeShare(customer, it -> it.take(Map.of(StoredSale.ID, quantity), null));
+    }
+
+    private Optional<SaleRejection> checkOrder(CustomerId customer) {
+        return stored.changeShare(customer, it -> it.rules().checkOrder());
     }
 
     private Optional<SaleRejection> request(CustomerId customer, int quantity) {

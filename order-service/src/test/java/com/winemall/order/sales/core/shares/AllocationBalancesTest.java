@@ -43,7 +43,7 @@ class AllocationBalancesTest {
         var shares =
                 List.of(
                         request(KIM, 0, 6),
-                        new Share(LEE, 1, 0, 1, false, false, true),
+                        new Share(LEE, 1, 0, 1, 0, 0, false, false, true),
                         request(PARK, 2, 2));
         var balances =
                 new AllocationBalances(shares, List.of(granted(KIM, AllocationOrder.State.ENDED)));
