@@ -7,7 +7,11 @@ import { shop } from "./shop";
 import { adultCheck } from "./user";
 
 /** Shows an error message that also tells the user what to do next. */
-export function Failure({ of: problem }: { of: Problem | undefined }) {
+export function Failure({
+  of: problem,
+}: {
+  of: (Partial<Problem> & { code: string }) | undefined;
+}) {
   if (!problem) return null;
   const problemTexts: Record<
     string,

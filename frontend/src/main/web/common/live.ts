@@ -3,9 +3,12 @@ import type { Order, OrderCheckout } from "./api";
 import { observe } from "./clock";
 import { outage, isLoggedIn, refreshIfExpired } from "./session";
 
-/** A change of one of the customer's orders, waitlist positions or coupons. */
+/**
+ * A change of one of the customer's orders, waitlist positions or coupons. A new connection
+ * also gets an `entry` for each running release that the customer has entered.
+ */
 type Change = {
-  type: "order" | "position" | "coupon";
+  type: "order" | "position" | "coupon" | "entry";
   id: string;
   status: string;
   position?: number;

@@ -35,17 +35,22 @@ export const enterOnce: Post<string> = (path, body, ticket) =>
     throw failureOf(response.body as Problem, response.retryAfter);
   });
 
+const keyName = (path: string) => `once:${path}`;
+
+/** Whether this browser has sent a request to this path that still awaits its result. */
+export const awaitsResult = (path: string) => localStorage.getItem(keyName(path)) !== null;
+
 const post = (path: string, body: unknown, key: string, headers: Record<string, string>) =>
   uncheckedCall("POST", path, { body, headers: { "Idempotency-Key": key, ...headers } });
 
 async function once<T>(path: string, body: unknown, send: (key: string) => Promise<T>): Promise<T> {
-  const name = `once:${path}`;
+  const name = keyName(path);
   const key = storedKey(name, JSON.stringify(body));
   try {
     const response = await retryWhileUnavailable(() => send(key));
-    // The key is kept during a lottery, because retrying the request with it fetches the result.
-    if ((response as { outcome?: string } | undefined)?.outcome !== "IN_LOTTERY")
-      localStorage.removeItem(name);
+    // In a lottery or an entry queue, the result comes with a retry of the same request.
+    const outcome = (response as { outcome?: string } | undefined)?.outcome;
+    if (outcome !== "IN_LOTTERY" && outcome !== "QUEUED") localStorage.removeItem(name);
     return response;
   } catch (error) {
     if (error instanceof RejectedError) localStorage.removeItem(name);

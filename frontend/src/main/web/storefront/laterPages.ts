@@ -63,6 +63,7 @@ export { AllocationCard } from "./allocation/AllocationCard";
 export { OpenAllocations } from "./allocation/AllocationsPage";
 export { Admitted } from "./release/Admitted";
 export { ReleaseResults } from "./release/ReleaseResults";
+export { UnpaidGrants } from "./release/UnpaidGrants";
 export { Choice } from "./release/Choice";
 export { InLottery, LotReceipt } from "./release/InLottery";
 export { FoodFacts } from "./wine/FoodFacts";

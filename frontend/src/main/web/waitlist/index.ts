@@ -5,14 +5,12 @@
 import type { Entry } from "../common/api";
 import { apiPath } from "../common/apiPath";
 import { call, problemOf, refreshIfExpired } from "../common/session";
-import { rememberEntry } from "../storefront/ownEntries";
 
 const choice = document.querySelector("fieldset")!;
 const id = choice.dataset["release"]!;
 
 async function join(quantity: number) {
   choice.disabled = true;
-  rememberEntry(id);
   const body = { quantity, ...(quantity > 1 && { acceptsFewer: true }) };
   const entry = await call("POST", apiPath("/api/sales/{id}/entries", { id }), { body }).catch(
     problemOf,

@@ -10,7 +10,7 @@ import { instantOf, minuteOf } from "../timeInput";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
-import type { Allocation, AllocationItem } from "../api";
+import type { Allocation, AllocationItem, ListedShare } from "../api";
 import { Board } from "../Board";
 import { DeleteButton } from "../DeleteButton";
 import { download } from "../download";
@@ -86,6 +86,7 @@ export function AllocationPage({ id }: { id: string }) {
         <Actions
           allocation={it}
           item={item}
+          rows={shares.data ?? []}
           canCancel={!!sale.data && !sale.data.cancellationMessage}
           reload={reload}
         />
@@ -233,7 +234,15 @@ function Summary({ allocation, item }: Omit<ItemProps, "reload">) {
   );
 }
 
-function Actions({ allocation, item, canCancel, reload }: ItemProps & { canCancel: boolean }) {
+type ActionProps = ItemProps & { rows: ListedShare[] };
+
+function Actions({
+  allocation,
+  item,
+  rows,
+  canCancel,
+  reload,
+}: ActionProps & { canCancel: boolean }) {
   const items = itemsOf(allocation);
   const words = text.allocation;
   const send = (action: "open" | "close") => async () => {
@@ -243,7 +252,7 @@ function Actions({ allocation, item, canCancel, reload }: ItemProps & { canCance
   return (
     <MoreActions>
       <ItemActions items={items} chosen={item}>
-        {!hasEnded(item) && <Changes allocation={allocation} item={item} reload={reload} />}
+        {!hasEnded(item) && <Changes {...{ allocation, item, rows, reload }} />}
         {items.length > 1 && !item.cancellationMessage && (
           <CancelWine of={allocation.id} productId={item.productId} reload={reload} />
         )}
@@ -287,7 +296,7 @@ function Actions({ allocation, item, canCancel, reload }: ItemProps & { canCance
   );
 }
 
-function Changes({ allocation, item, reload }: ItemProps) {
+function Changes({ allocation, item, rows, reload }: ActionProps) {
   const { id, endsAt } = allocation;
   const items = itemsOf(allocation);
   const { productId, status, quantity } = item;
@@ -302,7 +311,7 @@ function Changes({ allocation, item, reload }: ItemProps) {
   };
   return (
     <>
-      <Grant allocation={allocation} item={item} reload={reload} />
+      <Grant {...{ allocation, item, rows, reload }} />
       {status !== "ALLOTTING" && status !== "SHORT" && (
         <WriteOff of={id} productId={productId} reload={reload} />
       )}

@@ -44,14 +44,14 @@ export const Shares = ({ allocation, rows, reload }: Props) => (
       </thead>
       <tbody>
         {rows.map((row) => (
-          <Row key={row.customerId} of={row} allocation={allocation} reload={reload} />
+          <Row key={row.customerId} of={row} rows={rows} allocation={allocation} reload={reload} />
         ))}
       </tbody>
     </Table>
   </div>
 );
 
-function Row({ of: row, allocation, reload }: Omit<Props, "rows"> & { of: ListedShare }) {
+function Row({ of: row, allocation, rows, reload }: Props & { of: ListedShare }) {
   const words = text.allocation;
   const orders = new Map(
     itemsOf(row)
@@ -65,7 +65,7 @@ function Row({ of: row, allocation, reload }: Omit<Props, "rows"> & { of: Listed
     return (
       row.email &&
       quantity > 0 && (
-        <Grant {...{ allocation, item, reload }} request={{ email: row.email, quantity }} />
+        <Grant {...{ allocation, item, rows, reload }} request={{ email: row.email, quantity }} />
       )
     );
   };

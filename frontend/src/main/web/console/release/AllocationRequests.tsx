@@ -1,3 +1,4 @@
+import { can } from "../../common/actions";
 import { apiPath } from "../../common/apiPath";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Field } from "../../common/Field";
@@ -31,12 +32,11 @@ export function AllocationRequests({ of, item }: { of: string; item: SaleItem })
         { title: text.granted, cell: ({ granted }) => granted ?? "", isAmount: true },
         {
           title: text.order,
-          cell: ({ id, quantity, orderId }, update) =>
+          cell: ({ id, quantity, orderId, actions }, update) =>
             orderId ? (
               <OrderLink id={orderId} />
             ) : (
-              item.status === "CLOSED" &&
-              !item.cancellationMessage && (
+              can(actions.grant) && (
                 <ConfirmButton
                   label={text.grant}
                   title={text.grantTitle}

@@ -51,14 +51,14 @@ export function ItemFields({ form }: { form: PlanForm }) {
 }
 
 function Item({ form, index }: { form: PlanForm; index: number }) {
-  const { kind, items } = form.formValues;
+  const { kind, items, held } = form.formValues;
   const item = items[index]!;
   const [firstChoice] = useState(item.productId);
   const wine = useWine(item.productId);
   const freeUnitsOf = useFreeUnits([wine]);
-  // The bottles that a stored item has set aside do not count as free.
-  const free = wine && item.key !== wine.id ? freeUnitsOf(wine) : undefined;
-  const missing = free === undefined ? 0 : Number(item.quantity) - free;
+  const free = wine && freeUnitsOf(wine);
+  const needed = Number(item.quantity) - (held.get(item.productId) ?? 0);
+  const missing = free === undefined ? 0 : needed - free;
   return (
     <>
       <WineChoice

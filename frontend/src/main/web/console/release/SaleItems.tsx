@@ -73,13 +73,20 @@ function Bottles({ sale, item }: Props) {
       : apiPath("/api/sales/{id}/audit", { id, productId }),
     () => 2_000,
   ).data?.database;
+  // Requests are granted after the end, from bottles that the release no longer counts.
+  const granted = useLoaded(
+    item.status === "CLOSED" && !ballot
+      ? apiPath("/api/sales/{id}/grants/totals", { id, productId })
+      : undefined,
+    () => 2_000,
+  ).data;
   return (
     <Section title={wine && itemsOf(sale).length > 1 ? titleOf(wine) : text.bottles}>
       <dl class="stats">
         <Figure name={text.left} value={item.remaining} />
         <Figure name={text.ofBottles} value={item.quantity} />
-        {counted && <Figure name={text.sides.held} value={counted.held} />}
-        {counted && <Figure name={text.sides.sold} value={counted.sold} />}
+        {counted && <Figure name={text.sides.held} value={counted.held + (granted?.unpaid ?? 0)} />}
+        {counted && <Figure name={text.sides.sold} value={counted.sold + (granted?.paid ?? 0)} />}
         {!ballot && <Figure name={text.onWaitlist} value={item.waiting} />}
       </dl>
       <p class="soft">

@@ -45,6 +45,10 @@ export function planValuesOf(sale?: Sale) {
     kind: (sale?.kind ?? "RELEASE") as Kind,
     name: sale?.name ?? "",
     items: sale ? itemsOf(sale).map((it) => itemValuesOf(it.productId, it)) : [newItem()],
+    /** The units that the sale has set aside already, by product id. */
+    held: new Map(
+      sale && itemsOf(sale).map((it) => [it.productId, it.quantity - (it.missing ?? 0)]),
+    ),
     minimumBottles: String(sale?.minimumBottles || ""),
     startsAt: timeInput(sale?.startsAt),
     entriesUntil: timeInput(ballot?.entriesUntil),

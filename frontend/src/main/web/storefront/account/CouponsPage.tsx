@@ -12,7 +12,6 @@ import { useLoaded } from "../../common/useLoaded";
 import { Failure } from "../../common/Failure";
 import { LeaveButton } from "../LeaveButton";
 import { Unloaded } from "../Unloaded";
-import { mayHaveEntry, rememberEntry } from "../ownEntries";
 import { useFrozen } from "../useFrozen";
 import { useAction } from "../../common/useAction";
 import { AccountPage } from "./AccountPage";
@@ -45,7 +44,7 @@ export function CouponsPage() {
   if (!campaigns.data) return <Unloaded loaded={campaigns} />;
 
   const text = accountTexts.coupons;
-  const listed = coupons.data.content;
+  const { content: listed, waitlists } = coupons.data;
   const unlisted = claimed.filter(({ code }) => !listed.some((it) => it.code === code));
   const ownCoupons = [...unlisted, ...listed].toSorted((a, b) => Number(a.used) - Number(b.used));
   const offered = campaigns.data.content.filter(
@@ -71,6 +70,7 @@ export function CouponsPage() {
           <Offer
             key={campaign.id}
             campaign={campaign}
+            position={waitlists.find((it) => it.campaignId === campaign.id)?.position}
             reload={() => Promise.all([coupons.reload(), campaigns.reload()])}
             onClaim={(claim) => claims.set(campaign.id, claim)}
             onCoupon={(code) =>
@@ -96,31 +96,23 @@ export function CouponsPage() {
 
 type OfferProps = {
   campaign: Campaign;
+  /** The customer's place on the waitlist when the coupons were loaded. */
+  position: number | undefined;
   reload: () => Promise<unknown>;
   onClaim: (claim: Promise<Claim>) => void;
   onCoupon: (code: string) => void;
 };
 
-function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
+function Offer({ campaign, position, reload, onClaim, onCoupon }: OfferProps) {
   const path = apiPath("/api/coupon-campaigns/{campaignId}/claims", { campaignId: campaign.id });
   const isEarly = useSecondsLeft(campaign.validFrom) > 0;
-  const [isReturning, setReturning] = useState(mayHaveEntry(campaign.id));
-  const claim = useLoaded(
-    isReturning
-      ? apiPath("/api/coupon-campaigns/{campaignId}/claims/me", { campaignId: campaign.id })
-      : undefined,
-  );
   /** The claim is null once the customer has left the waitlist. */
   const [response, setClaim] = useState<Claim | null>();
-  const current = response === undefined ? claim.data : response;
+  const place = response === undefined ? position : response?.position;
   const { isBusy, problem, run } = useAction();
   const { remaining, waiting } = useFrozen(campaign, isBusy);
   useChanges((change) => {
-    if (!change) {
-      setClaim(undefined);
-      setReturning(mayHaveEntry(campaign.id));
-      void claim.reload();
-    }
+    if (!change) setClaim(undefined);
     if (change?.id !== campaign.id) return;
     if (change.status === "LEFT") setClaim(null);
     else if (change.position) setClaim({ outcome: "WAITLISTED", position: change.position });
@@ -128,7 +120,6 @@ function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
   const text = accountTexts.coupons;
   const take = () =>
     run(async () => {
-      rememberEntry(campaign.id);
       const sent = enterOnce(path, {});
       onClaim(sent);
       const response = await sent;
@@ -144,9 +135,9 @@ function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
         <p class="soft">{termsOf(campaign)}</p>
         <Failure of={problem} />
       </div>
-      {current?.outcome === "WAITLISTED" ? (
+      {place ? (
         <div class="row">
-          <span class="badge">{orderTexts.orders.onWaitlist({ position: current.position })}</span>
+          <span class="badge">{orderTexts.orders.onWaitlist({ position: place })}</span>
           <LeaveButton
             path={apiPath("/api/coupon-campaigns/{campaignId}/claims/me", {
               campaignId: campaign.id,

@@ -1,4 +1,5 @@
 import { useId, useState } from "preact/hooks";
+import { can } from "../../common/actions";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { offerTexts, releaseTexts } from "../../messages/later";
@@ -12,7 +13,8 @@ import { Quantity } from "../Quantity";
 import { RequestMore } from "../release/RequestMore";
 import { titleOf } from "../../common/wineTexts";
 import { PriceNotes } from "../../common/Price";
-import { sharesOf } from "../../common/sales";
+import { sharesOf, unitsLeft } from "../../common/sales";
+import { Blocked } from "./Blocked";
 import { SeveralShares } from "./SeveralShares";
 import { useShare } from "./useShare";
 import { useTotal } from "../useTotal";
@@ -27,13 +29,13 @@ export const AllocationCard = (props: Props & { isBrief?: boolean }) =>
   sharesOf(props.allocation).length > 1 ? <SeveralShares {...props} /> : <OneShare {...props} />;
 
 function OneShare({ allocation, reload, isBrief }: Props & { isBrief?: boolean }) {
-  const { saleId, name, productId, price, status, quantity, taken, requested, orders } = allocation;
+  const { saleId, name, productId, price, status, orders, actions } = allocation;
   const { data: wine } = useLoaded(apiPath("/api/products/{id}", { id: productId }));
   const id = useId();
   const text = releaseTexts.allocation;
   const pack = wine?.packSize ?? 1;
   const isOpen = status === "OPEN";
-  const canTake = isOpen && taken < quantity && orders.every(({ paid }) => paid);
+  const left = unitsLeft(allocation);
 
   return (
     <section class="allocation" aria-labelledby={id}>
@@ -65,10 +67,13 @@ function OneShare({ allocation, reload, isBrief }: Props & { isBrief?: boolean }
             </p>
           ))
         )}
-        {canTake && (
-          <Take pack={pack} key={quantity - taken} allocation={allocation} reload={reload} />
+        {can(actions.order) && (
+          <Take pack={pack} key={left} allocation={allocation} reload={reload} />
         )}
         {isOpen && (
+          <Blocked action={left > 0 ? actions.order : actions.requestMore} reload={reload} />
+        )}
+        {(can(actions.requestMore) || can(actions.withdrawRequest)) && (
           <RequestMore
             sale={saleId}
             productId={productId}
@@ -76,7 +81,9 @@ function OneShare({ allocation, reload, isBrief }: Props & { isBrief?: boolean }
             pack={pack}
           />
         )}
-        {status === "GRANTING" && requested > allocation.granted && <p>{text.requestPending}</p>}
+        {status === "GRANTING" &&
+          !can(actions.withdrawRequest) &&
+          allocation.requested > allocation.granted && <p>{text.requestPending}</p>}
       </div>
     </section>
   );
@@ -142,7 +149,7 @@ function Take({ allocation, reload, pack }: Props & { pack: number }) {
         >
           {text.take({ count: wanted, total: money(total), pack })}
         </button>
-        {!declined && taken === 0 && (
+        {can(allocation.actions.leave) && (
           <button class="button" type="button" aria-disabled={isBusy} onClick={decline}>
             {text.decline}
           </button>

@@ -1,6 +1,7 @@
 import { useId } from "preact/hooks";
 import { messages } from "../../messages";
 import { offerTexts, releaseTexts } from "../../messages/later";
+import { can } from "../../common/actions";
 import type { OwnAllocation } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { dayAndTime } from "../../common/format";
@@ -10,6 +11,7 @@ import { ChoiceBar, OfferedWines } from "../offer/OfferedWines";
 import { useWines } from "../offer/useWines";
 import { AllocationRequests } from "../offer/AllocationRequests";
 import { Story } from "../../common/Story";
+import { Blocked } from "./Blocked";
 import { useShare } from "./useShare";
 
 const text = releaseTexts.allocation;
@@ -49,7 +51,7 @@ export function SeveralShares({ isBrief, ...props }: Props & { isBrief?: boolean
           </a>
         </div>
       ) : (
-        <Shares key={takenOf(props.allocation)} {...props} isPaid={unpaid.size === 0} />
+        <Shares key={takenOf(props.allocation)} {...props} />
       )}
     </section>
   );
@@ -67,8 +69,8 @@ function headline(allocation: OwnAllocation) {
   return takenOf(allocation) > 0 ? offerTexts.taken : text.canRequest({ until });
 }
 
-function Shares({ allocation, reload, isPaid }: Props & { isPaid: boolean }) {
-  const { saleId, minimumBottles } = allocation;
+function Shares({ allocation, reload }: Props) {
+  const { saleId, minimumBottles, actions } = allocation;
   const loaded = useWines(sharesOf(allocation));
   const items = (loaded.data ?? []).map((it) => ({ ...it, limit: unitsLeft(it) }));
   const taken = takenOf(allocation);
@@ -78,19 +80,20 @@ function Shares({ allocation, reload, isPaid }: Props & { isPaid: boolean }) {
   const { take, decline, isBusy, problem } = useShare(saleId, reload);
   if (loaded.problem) return <Failure of={loaded.problem} />;
   if (!loaded.data) return <progress aria-label={allocation.name} />;
-  const canTake = isPaid && items.some((it) => it.limit > 0);
+  const left = items.reduce((sum, it) => sum + it.limit, 0);
   const hasDeclined = items.every((it) => it.declined || it.limit === 0);
 
   return (
     <>
-      {canTake && (
+      {allocation.status === "OPEN" && (
+        <Blocked action={left > 0 ? actions.order : actions.requestMore} reload={reload} />
+      )}
+      {can(actions.order) && (
         <p class="soft" role="status">
-          {hasDeclined
-            ? text.declined
-            : text.noHurry({ count: items.reduce((sum, it) => sum + it.limit, 0) })}
+          {hasDeclined ? text.declined : text.noHurry({ count: left })}
         </p>
       )}
-      <OfferedWines items={items} choice={canTake ? choice : undefined}>
+      <OfferedWines items={items} choice={can(actions.order) ? choice : undefined}>
         {({ wine, orders, status, requested, granted }) => (
           <>
             {orders.map(({ orderId, quantity, paid }) => (
@@ -103,7 +106,7 @@ function Shares({ allocation, reload, isPaid }: Props & { isPaid: boolean }) {
           </>
         )}
       </OfferedWines>
-      {canTake && (
+      {can(actions.order) && (
         <ChoiceBar
           choice={choice}
           label={offerTexts.order}
@@ -112,14 +115,14 @@ function Shares({ allocation, reload, isPaid }: Props & { isPaid: boolean }) {
           onClick={() => take(choice.items)}
         />
       )}
-      {canTake && !hasDeclined && taken === 0 && (
+      {can(actions.leave) && (
         <div class="row">
           <button class="button" type="button" aria-disabled={isBusy} onClick={decline}>
             {text.decline}
           </button>
         </div>
       )}
-      {allocation.status === "OPEN" && (
+      {items.some((it) => can(it.actions.requestMore) || can(it.actions.withdrawRequest)) && (
         <AllocationRequests sale={saleId} items={items} detail={text.grantOrder({ pack: 1 })} />
       )}
     </>

@@ -2,6 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import { messages } from "../../messages";
 import { ballotTexts as text, offerTexts, releaseTexts } from "../../messages/later";
 import type { BallotView, Entry } from "../../common/api";
+import { can } from "../../common/actions";
 import { apiPath } from "../../common/apiPath";
 import { useSecondsLeft } from "../../common/Countdown";
 import { Failure } from "../../common/Failure";
@@ -43,7 +44,8 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
   const optionalPath = apiPath("/api/sales/{id}/entries/me", { id, optional: true });
   const ownLot = useLoaded(isLoggedIn() ? optionalPath : undefined);
   const entry = ownLot.data;
-  useEffect(() => void ownLot.reload(), [ballot.stage]);
+  const hasTime = useSecondsLeft(ballot.entriesUntil) > 0;
+  useEffect(() => void ownLot.reload(), [ballot.stage, sale.status]);
   useChanges((change) => {
     const isNews = change ? change.id !== entry?.orderId : entry?.outcome === "WAITLISTED";
     if (entry && isNews) void ownLot.reload();
@@ -51,12 +53,12 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
   const choice = useChoice(id, items, sale.minimumBottles);
   const [isChanging, setChanging] = useState(false);
   const { isBusy, problem, run } = useAction();
-  const hasTime = useSecondsLeft(ballot.entriesUntil) > 0;
   if (isLoggedIn() && !isCached(optionalPath) && !ownLot.problem)
     return <progress aria-label={sale.name} />;
 
   const takesEntries = ballot.stage === "ENTERING" && hasTime && sale.status !== "CLOSED";
-  const isChoosing = takesEntries && (!entry || isChanging);
+  const canChange = can(entry?.actions?.order);
+  const isChoosing = takesEntries && (!entry || (isChanging && canChange));
   const enter = async () => {
     // An entry replaces the earlier one, so each click has a key of its own.
     const headers = { "Idempotency-Key": freshKey() };
@@ -90,10 +92,17 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
       )}
       {isLoggedIn() && !ownLot.problem && <ContradictedEntry sale={id} shown={entry?.lotReceipt} />}
       <BallotStatus sale={sale} ballot={ballot} entry={entry} RemindMe={RemindMe}>
-        <button class="button" type="button" onClick={toggleChange}>
-          {isChanging ? text.stay : text.change}
-        </button>
-        <LeaveButton path={ownPath} reload={afterWithdrawal} text={text} />
+        {canChange && (
+          <button class="button" type="button" onClick={toggleChange}>
+            {isChanging ? text.stay : text.change}
+          </button>
+        )}
+        <LeaveButton
+          action={entry?.actions?.leave}
+          path={ownPath}
+          reload={afterWithdrawal}
+          text={text}
+        />
       </BallotStatus>
       {props.story}
       <OfferedWines items={items} choice={isChoosing ? choice : undefined}>

@@ -10,6 +10,7 @@ import { OrderStatus } from "../order/OrderStatus";
 import { InProgress } from "../order/InProgress";
 import { useOrder, useTimeline } from "../order/useOrder";
 import { AdmissionReceipt } from "../release/AdmissionReceipt";
+import { useCanOrderAgain } from "../release/useCanOrderAgain";
 import { StatusPanel } from "../StatusPanel";
 import { type Quantities, quantitiesOf } from "./choice";
 import { OfferedWines } from "./OfferedWines";
@@ -30,6 +31,7 @@ export function Admitted(props: Props & { entry: { outcome: "ADMITTED" } }) {
   const { sale, items, entry, asked } = props;
   const { data: order, reload } = useOrder(entry.orderId, true);
   const entries = useTimeline(order && hasEnded(order) ? order : undefined);
+  const canOrderAgain = useCanOrderAgain(sale, order);
   if (!order) return <InProgress {...messages.status.deciding} />;
   const got = unitsHeld(entry, order);
   const short = items
@@ -57,7 +59,7 @@ export function Admitted(props: Props & { entry: { outcome: "ADMITTED" } }) {
         reload={reload}
         title={messages.release.admitted({ place: entry.number, count: bottlesOf(order), pack: 1 })}
       />
-      <Places {...props} got={got} canEnter={!isUnpaid(order)} />
+      <Places {...props} got={got} canEnter={canOrderAgain} />
       <AllocationRequests sale={sale.id} items={items} />
       <AdmissionReceipt receipt={entry.receipt} />
     </>
@@ -77,7 +79,8 @@ export const OnWaitlists = (props: Props) => (
     <StatusPanel title={messages.waitlist.title}>
       <p>{messages.release.waitlistedDetail}</p>
     </StatusPanel>
-    <Places {...props} got={{}} canEnter />
+    {/* The response to an entry does not say whether another one is possible. */}
+    <Places {...props} got={{}} canEnter={props.entry.actions?.order?.allowed ?? true} />
   </>
 );
 
@@ -91,7 +94,6 @@ function Places({
   reload,
   chooseAgain,
 }: Props & { got: Quantities; canEnter: boolean }) {
-  const isOpen = sale.status !== "CLOSED";
   return (
     <>
       <OfferedWines items={items}>
@@ -109,10 +111,11 @@ function Places({
                   <a href={`/orders/${orderId}`}>{releaseTexts.request.order}</a>
                 </p>
               )}
-              {position && isOpen && (
+              {position && (
                 <div class="row">
                   <span class="badge">{text.position({ position: ordinal(position) })}</span>
                   <LeaveButton
+                    action={entry.actions?.leave}
                     path={apiPath("/api/sales/{id}/entries/me", { id: sale.id, productId })}
                     reload={reload}
                   />
@@ -122,7 +125,7 @@ function Places({
           );
         }}
       </OfferedWines>
-      {isOpen && canEnter && (
+      {canEnter && (
         <div class="row">
           <button class="button" type="button" onClick={() => chooseAgain(got)}>
             {text.chooseAgain}

@@ -10,11 +10,11 @@ import { openingOf } from "../../common/openingOf";
 import { Tiers } from "../../common/releaseConditions";
 import { isLoggedIn } from "../../common/session";
 import { InProgress } from "../order/InProgress";
-import { mayHaveEntry } from "../ownEntries";
 import { InLottery, LotReceipt } from "../release/InLottery";
 import { Cancelled, Checklist, LotteryRules } from "../release/parts";
 import { EntryQueue } from "../release/waiting";
 import { ReceiptCheck } from "../release/ReceiptCheck";
+import { UnpaidGrants } from "../release/UnpaidGrants";
 import { useEntry } from "../release/useEntry";
 import { StatusPanel } from "../StatusPanel";
 import { usePersistentState } from "../usePersistentState";
@@ -70,9 +70,11 @@ export function SeveralWines(props: OfferProps) {
   };
   const sent = quantitiesOf(entry && (entry.items ?? choice.items));
   const isOver = shownSale.status === "CLOSED" || !!shownSale.cancellationMessage;
-  const mayHaveLot = isDrawn(sale) && isLoggedIn() && mayHaveEntry(sale.id);
   return (
     <>
+      {entryState.mayHaveGrants && (
+        <UnpaidGrants sale={sale.id} wines={items.map((it) => it.wine)} />
+      )}
       {entry?.outcome === "ADMITTED" && !sale.cancellationMessage ? (
         <Admitted key={entry.orderId} {...outcome} entry={entry} />
       ) : entry?.outcome === "WAITLISTED" && !isOver ? (
@@ -92,7 +94,7 @@ export function SeveralWines(props: OfferProps) {
           {!entry && !isOver && <Enter {...all} />}
         </>
       )}
-      {mayHaveLot && entry?.outcome !== "ADMITTED" && <LotReceipt sale={sale.id} />}
+      {entryState.hasLot && entry?.outcome !== "ADMITTED" && <LotReceipt sale={sale.id} />}
       <Tiers sale={sale} pack={1} />
       {props.story}
       {sale.status === "CLOSED" && <ReceiptCheck sale={sale} />}

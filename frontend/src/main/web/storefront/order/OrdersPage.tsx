@@ -17,6 +17,7 @@ import { Unloaded } from "../Unloaded";
 import { GuestOrders } from "./GuestOrders";
 import { OrderAgain } from "./OrderAgain";
 import { OrderedCasePicture } from "./OrderedCase";
+import { Waitlists } from "./Waitlists";
 
 /** The customer's orders. Those that have to be paid come first. */
 export function OrdersPage() {
@@ -45,6 +46,7 @@ export function OrdersPage() {
           <Row key={order.id} order={order} />
         ))}
       </ul>
+      <Waitlists />
       <PasskeyOffer />
     </AccountPage>
   );

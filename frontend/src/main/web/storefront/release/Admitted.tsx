@@ -1,5 +1,8 @@
 import { messages } from "../../messages";
 import type { Entry, Sale } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
+import { orderTexts } from "../../messages/later";
+import { LeaveButton } from "../LeaveButton";
 import { hasEnded, unitsOf } from "../../common/orderFacts";
 import { OrderStatus } from "../order/OrderStatus";
 import { InProgress } from "../order/InProgress";
@@ -13,13 +16,16 @@ type Props = {
   entry: Extract<Entry, { outcome: "ADMITTED" }>;
   pack: number;
   isNew: boolean;
+  reloadEntry: () => Promise<unknown>;
   startAgain: (bought: number) => void;
 };
 
 /** The order of a customer who has got bottles of a release. */
-export function Admitted({ sale, entry, pack, isNew, startAgain }: Props) {
+export function Admitted({ sale, entry, pack, isNew, reloadEntry, startAgain }: Props) {
   const { data: order, reload } = useOrder(entry.orderId, true);
-  const entries = useTimeline(order && hasEnded(order) ? order : undefined);
+  const isOver = !!order && hasEnded(order);
+  const entries = useTimeline(isOver ? order : undefined);
+  const position = entry.items?.[0]?.position;
   const text = messages.release;
   return (
     <>
@@ -37,7 +43,17 @@ export function Admitted({ sale, entry, pack, isNew, startAgain }: Props) {
       ) : (
         <InProgress {...messages.status.deciding} />
       )}
-      <RequestMore pack={pack} sale={sale.id} isNew={isNew} />
+      {position && (
+        <div class="row">
+          <span class="badge">{orderTexts.orders.onWaitlist({ position })}</span>
+          <LeaveButton
+            action={entry.actions?.leave}
+            path={apiPath("/api/sales/{id}/entries/me", { id: sale.id })}
+            reload={reloadEntry}
+          />
+        </div>
+      )}
+      <RequestMore key={isOver} pack={pack} sale={sale.id} isNew={isNew && !isOver} />
     </>
   );
 }

@@ -1,8 +1,8 @@
 import { offerTexts, releaseTexts } from "../../messages/later";
 import type { Order, Sale } from "../../common/api";
-import { hasEnded, isUnpaid, unitsOf } from "../../common/orderFacts";
+import { hasEnded, unitsOf } from "../../common/orderFacts";
 import { Quantity } from "../Quantity";
-import { limitOf } from "../../common/openingOf";
+import { useCanOrderAgain } from "./useCanOrderAgain";
 import type { QuantityChoice } from "./useQuantityChoice";
 
 const text = releaseTexts.choice;
@@ -43,10 +43,10 @@ export const Choice = ({ requested, minimum, limit, choose, pack }: Props) => (
 
 type AgainProps = { sale: Sale; order: Order; startAgain: (bought: number) => void };
 
-/** Offers another entry if the customer's order has ended, or is paid and below the limit. */
+/** Leads a winner back to the choice of a quantity. */
 export function EnterAgain({ sale, order, startAgain }: AgainProps) {
   const bought = hasEnded(order) ? 0 : unitsOf(order);
-  if (sale.status === "CLOSED" || isUnpaid(order) || bought >= limitOf(sale)) return null;
+  if (!useCanOrderAgain(sale, order)) return null;
   return (
     <div class="row">
       <button class="button" type="button" onClick={() => startAgain(bought)}>

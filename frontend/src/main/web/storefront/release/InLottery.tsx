@@ -45,6 +45,7 @@ export function InLottery({ sale, entry, pack, reload }: Props) {
       <p class="soft">{text.stay({ at: time(entry.drawAt) })}</p>
       <div class="row">
         <LeaveButton
+          action={entry.actions?.leave}
           path={apiPath("/api/sales/{id}/entries/me", { id: sale })}
           reload={() => {
             storeReceipt(sale, undefined);

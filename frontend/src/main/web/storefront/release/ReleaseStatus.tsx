@@ -13,7 +13,6 @@ import { logInFirst } from "../../common/user";
 import { messages } from "../../messages";
 import { laterPart } from "../laterPart";
 import { InProgress } from "../order/InProgress";
-import { mayHaveEntry } from "../ownEntries";
 import { StatusPanel } from "../StatusPanel";
 import { useTotal } from "../useTotal";
 import { Cancelled, Checklist, LotteryRules } from "./parts";
@@ -27,6 +26,7 @@ const Admitted = laterPart((later) => later.Admitted);
 const Choice = laterPart((later) => later.Choice);
 const InLottery = laterPart((later) => later.InLottery);
 const LotReceipt = laterPart((later) => later.LotReceipt);
+const UnpaidGrants = laterPart((later) => later.UnpaidGrants);
 const Waitlisted = laterPart((later) => later.Waitlisted);
 const EntryQueue = laterPart((later) => later.EntryQueue);
 
@@ -37,11 +37,13 @@ export function ReleaseStatus({ sale, wine, reload }: Props) {
   const chosen = useQuantityChoice(sale, wine.packSize);
   const request = chosen.requested.quantity > 1 ? chosen.requested : { quantity: 1 };
   const entryState = useEntry(sale, reload, request, chosen.bought > 0);
-  const mayHaveLot = isDrawn(sale) && isLoggedIn() && mayHaveEntry(sale.id);
   return (
     <>
+      {entryState.mayHaveGrants && <UnpaidGrants sale={sale.id} wines={[wine]} />}
       <Status sale={entryState.shownSale} wine={wine} entryState={entryState} chosen={chosen} />
-      {mayHaveLot && entryState.entry?.outcome !== "ADMITTED" && <LotReceipt sale={sale.id} />}
+      {entryState.hasLot && entryState.entry?.outcome !== "ADMITTED" && (
+        <LotReceipt sale={sale.id} />
+      )}
     </>
   );
 }
@@ -93,6 +95,7 @@ function Status({
         entry={entry}
         pack={wine.packSize}
         isNew={isNew}
+        reloadEntry={reload}
         startAgain={startAgain}
       />
     );
@@ -103,7 +106,7 @@ function Status({
   if (entry?.outcome === "QUEUED")
     return <EntryQueue pack={wine.packSize} sale={sale} entry={entry} reload={reload} />;
   if (entry?.outcome === "WAITLISTED") {
-    return <Waitlisted sale={sale} position={entry.position} reload={reload} />;
+    return <Waitlisted sale={sale} entry={entry} reload={reload} />;
   }
   const isEarly = (sale.status === "SCHEDULED" || opensAt !== sale.startsAt) && secondsLeft > 0;
   if (isEarly && secondsLeft > lotterySeconds(sale) && entry?.outcome !== "IN_LOTTERY") {

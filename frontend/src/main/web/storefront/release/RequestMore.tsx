@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { can } from "../../common/actions";
 import { apiPath } from "../../common/apiPath";
 import { releaseTexts } from "../../messages/later";
 import type { OwnAllocationRequest } from "../../common/api";
@@ -8,6 +9,9 @@ import { Field } from "../../common/Field";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
+
+/** What the server would say to a customer who has just won. */
+const NONE = { quantity: 0, actions: { requestMore: { allowed: true } } };
 
 type Props = {
   /** The bottles in one unit of the wine. */
@@ -34,8 +38,7 @@ export function RequestMore({ sale, productId, detail, isNew, pack }: Props) {
   });
   const [mayExist, setMayExist] = useState(!isNew);
   const loaded = useLoaded(mayExist ? path : undefined);
-  const request: OwnAllocationRequest | undefined =
-    loaded.data ?? (isNew ? { quantity: 0 } : undefined);
+  const request: OwnAllocationRequest | undefined = loaded.data ?? (isNew ? NONE : undefined);
   const reload = async () => (mayExist ? loaded.reload() : setMayExist(true));
   const { isBusy, problem, run } = useAction();
   const text = releaseTexts.request;
@@ -52,7 +55,7 @@ export function RequestMore({ sale, productId, detail, isNew, pack }: Props) {
     await call("DELETE", path);
     await reload();
   };
-  if (request.quantity > 0) {
+  if (can(request.actions.withdrawRequest)) {
     return (
       <div class="stack">
         <p>{text.noted({ count: request.quantity, pack })}</p>
@@ -70,6 +73,7 @@ export function RequestMore({ sale, productId, detail, isNew, pack }: Props) {
       </div>
     );
   }
+  if (!can(request.actions.requestMore)) return null;
   return (
     <Change
       title={text.title}

@@ -3,13 +3,13 @@ import type { Api, Entry, Sale } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { now } from "../../common/clock";
 import { cannotConnect, isConnected, useChanges } from "../../common/live";
-import { enterOnce } from "../../common/postOnce";
+import { awaitsResult, enterOnce } from "../../common/postOnce";
 import { call, isLoggedIn, isRejection, RejectedError } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
-import { mayHaveEntry, rememberEntry } from "../ownEntries";
+import { storedReceipt } from "../storedReceipt";
 import { useFrozen } from "../useFrozen";
 import { useAction } from "../../common/useAction";
-import { lotterySeconds } from "../../common/lottery";
+import { isDrawn, lotterySeconds } from "../../common/lottery";
 import { itemsOf } from "../../common/sales";
 
 /** The sale may open up to this many milliseconds after its start. */
@@ -19,6 +19,8 @@ const OPENS_WITHIN = 10_000;
 const POSITIONS_SENT = 200;
 
 const POSITION_POLL_MILLIS = 20_000;
+
+const DRAW_POLL_MILLIS = 1000;
 
 /**
  * The customer's entry in a sale, and the function that enters.
@@ -35,8 +37,12 @@ export function useEntry(
 ) {
   const path = apiPath("/api/sales/{id}/entries", { id: sale.id });
   const ownPath = apiPath("/api/sales/{id}/entries/me", { id: sale.id });
-  const [isReturning, setReturning] = useState(isLoggedIn() && mayHaveEntry(sale.id));
-  const before = useLoaded(isReturning ? ownPath : undefined);
+  const [wasClosed] = useState(isLoggedIn() && sale.status === "CLOSED");
+  // Most visitors have no entry, so the page asks only after the connection has announced one. It
+  // announces none of a closed release, and no place in the entry queue.
+  const [isReturning, setReturning] = useState(wasClosed || (isLoggedIn() && awaitsResult(path)));
+  const before = useLoaded(isReturning ? optionalEntryPath(sale) : undefined);
+  const [isAnnounced, setAnnounced] = useState(false);
   /** Null if the entry has ended since the page was opened. */
   const [entered, setEntered] = useState<Entry | null>();
   const { isBusy, problem, run } = useAction();
@@ -54,7 +60,6 @@ export function useEntry(
 
   const enter = () =>
     run(async () => {
-      rememberEntry(sale.id);
       const ticket = entry?.outcome === "QUEUED" ? entry.ticket : undefined;
       for (;;) {
         try {
@@ -86,7 +91,11 @@ export function useEntry(
     if (entry?.outcome !== "QUEUED" && entry?.outcome !== "IN_LOTTERY") return;
     const wait =
       entry.outcome === "QUEUED" ? entry.retryAfter * 1000 : Date.parse(entry.drawAt) - now();
-    const timer = setTimeout(enter, wait);
+    // Only the browser that has sent a lot knows its request. Any other would send a new entry.
+    const timer =
+      entry.outcome === "QUEUED" || awaitsResult(path)
+        ? setTimeout(enter, wait)
+        : setTimeout(() => void run(find), Math.max(0, wait) + DRAW_POLL_MILLIS);
     return () => clearTimeout(timer);
   }, [entry]);
 
@@ -100,20 +109,25 @@ export function useEntry(
   }, [entry]);
 
   useChanges((change) => {
-    // The customer may have entered in another browser. A new connection gets their open orders, so
-    // only a winner's page requests the entry, or a page that gets no connection.
-    const mayHaveWon = change
-      ? change.saleId === sale.id
-      : cannotConnect() && isLoggedIn() && sale.status !== "SCHEDULED";
-    if (mayHaveWon && entered === undefined && !isBusy) setReturning(true);
+    const isOwn = change?.type === "entry" && change.id === sale.id;
+    // A page that gets no connection has to ask.
+    const mayHaveEntered = change
+      ? isOwn || change.saleId === sale.id
+      : cannotConnect() && isLoggedIn() && (sale.status !== "SCHEDULED" || isDrawn(sale));
+    if (mayHaveEntered && entered === undefined && !isBusy) setReturning(true);
 
-    if (change ? change.id === sale.id : lastPosition(entry) > 0) {
-      if (change?.status === "WAITLISTED" && change.position) {
-        setEntered({ outcome: "WAITLISTED", position: change.position });
+    if (isOwn) {
+      setAnnounced(true);
+      if (entered === null && !wantsMore && !isBusy) void run(find);
+    } else if (change ? change.id === sale.id : lastPosition(entry) > 0) {
+      if (change?.position && entry?.outcome === "WAITLISTED") {
+        const { position } = change;
+        const items = (entry.items ?? []).map((it) => ({ ...it, position }));
+        setEntered({ ...entry, position, items });
       } else if (change?.status === "LEFT" && entry?.outcome === "WAITLISTED" && !wantsMore) {
         // The whole waitlist leaves when the release closes, and there is no entry to fetch.
         setEntered(null);
-      } else {
+      } else if (!change?.position || !isBusy) {
         void run(find);
       }
     }
@@ -125,6 +139,9 @@ export function useEntry(
     shownSale,
     entry,
     isNew: !isReturning,
+    // Thousands of open pages see the release close at once, and only a buyer can have made a request.
+    mayHaveGrants: sale.status === "CLOSED" && (wasClosed || entry?.outcome === "ADMITTED"),
+    hasLot: isDrawn(sale) && (isAnnounced || !!entry || !!storedReceipt(sale.id)),
     enter,
     startAgain: () => setEntered(null),
     reload,
@@ -132,6 +149,9 @@ export function useEntry(
     problem,
   };
 }
+
+export const optionalEntryPath = ({ id }: Sale) =>
+  apiPath("/api/sales/{id}/entries/me", { id, optional: true });
 
 /**
  * The customer's position on the waitlist where they are furthest back, or 0 if they are in none.

@@ -30,6 +30,7 @@ export function EntryQueue(props: {
       <p class="soft">{text.positionIsKept}</p>
       <div class="row">
         <LeaveButton
+          action={entry.actions?.leave}
           path={apiPath("/api/sales/{id}/entries/me", { id: sale.id })}
           reload={props.reload}
         />
@@ -40,11 +41,12 @@ export function EntryQueue(props: {
 
 type WaitlistProps = {
   sale: Sale;
-  position: number;
+  entry: Extract<Entry, { outcome: "WAITLISTED" }>;
   reload: () => Promise<unknown>;
 };
 
-export function Waitlisted({ sale, position, reload }: WaitlistProps) {
+export function Waitlisted({ sale, entry, reload }: WaitlistProps) {
+  const { position } = entry;
   const text = messages.release;
   // `hasFields` keeps the dialog for leaving open when the position in the title changes.
   return (
@@ -59,6 +61,7 @@ export function Waitlisted({ sale, position, reload }: WaitlistProps) {
       </p>
       <div class="row">
         <LeaveButton
+          action={entry.actions?.leave}
           path={apiPath("/api/sales/{id}/entries/me", { id: sale.id })}
           reload={reload}
         />

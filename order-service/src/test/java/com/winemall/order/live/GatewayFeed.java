@@ -48,7 +48,7 @@ public final class GatewayFeed implements AutoCloseable {
         return feed;
     }
 
-    List<JsonNode> frames() {
+    public List<JsonNode> frames() {
         return List.copyOf(frames);
     }
 

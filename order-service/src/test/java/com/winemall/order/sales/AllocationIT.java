@@ -63,6 +63,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Allocations over HTTP. The test plays the saga, the [Warehouse] product-service.
 @OrderServiceTest
@@ -118,6 +119,62 @@ class AllocationIT {
                 .isEqualTo(tuple(merchant.wine, "A great year."));
         assertThat(admin.get("/api/allocations/" + id).text("message")).isEqualTo("A great year.");
         assertThat(seenByVisitors.content()).contains("Spring").doesNotContain("year");
+    }
+
+    @Test
+    void a_share_offers_what_its_requests_would_get() {
+        plan(5, "");
+        list(kim, 2);
+        grant(kim, 1).expect(201);
+
+        assertThat(ownAllocation(kim).get("actions").toString())
+                .isEqualTo(
+                        "{\"order\":{\"allowed\":true},\"leave\":{\"allowed\":true},\"requestMore\":{\"allowed\":true}}");
+        take(kim, 1, "first").expect(201);
+        request(kim, 1).expect(200);
+        assertThat(reasonAgainst("order"))
+                .isEqualTo("ALREADY_ENTERED")
+                .isEqualTo(take(kim, 1, "second").code());
+
+        merchant.command(id, "close");
+        assertThat(reasonAgainst("order"))
+                .isEqualTo("SALE_CLOSED")
+                .isEqualTo(take(kim, 1, "third").code());
+        assertThat(reasonAgainst("leave"))
+                .isEqualTo("SALE_CLOSED")
+                .isEqualTo(as(kim).delete(sale("/entries/me")).code());
+        await().until(() -> ownAllocation(kim).path("granted").asInt() == 1);
+        assertThat(reasonAgainst("withdrawRequest"))
+                .isEqualTo("ALLOCATION_REQUEST_GRANTED")
+                .isEqualTo(as(kim).delete(sale("/allocation-requests/me")).code());
+    }
+
+    @Test
+    void the_same_grant_from_a_second_tab_is_refused() {
+        plan(5, "");
+        list(kim, 1);
+        var grant = "{\"email\":\"%s\",\"quantity\":2,\"grantedBefore\":0}".formatted(kim.email());
+
+        admin.post(sale("/allocations/grants"), grant).expect(201);
+        admin.post(sale("/allocations/grants"), grant).assertProblem(409, "GRANTED_MEANWHILE");
+
+        assertThat(shares("grantedManually")).containsExactly("2");
+        grant(lee, 2).expect(201);
+        assertThat(admin.get("/api/allocations/" + id).text("/items/0/actions/grant/reason"))
+                .isEqualTo("OVER_ALLOCATED")
+                .isEqualTo(grant(park, 1).code());
+    }
+
+    @Test
+    void a_stored_request_survives_a_share_that_is_lowered_and_restored() {
+        plan(5, "");
+        list(kim, 2);
+        request(kim, 2).expect(200);
+
+        list(kim, 0).expect(200);
+        list(kim, 2).expect(200);
+
+        assertThat(shares("requested")).containsExactly("2");
     }
 
     @Test
@@ -194,7 +251,10 @@ class AllocationIT {
         assertThat(offer.shares()).map(it -> it.quantity()).containsExactly(2, 3);
         assertThat(tuple(tooFew.code(), tooFew.text("minimumBottles")))
                 .isEqualTo(tuple("BELOW_MINIMUM", "3"));
-        assertThat(taken.expect(201).body()).isEqualTo(as(kim).get(sale("/entries/me")).body());
+        var stored = (ObjectNode) as(kim).get(sale("/entries/me")).body();
+        assertThat(stored.remove("actions").at("/order/reason").asString())
+                .isEqualTo("ALREADY_ENTERED");
+        assertThat(taken.expect(201).body()).isEqualTo(stored);
         assertThat(placed(kim).lines())
                 .map(it -> it.productId())
                 .containsExactly(merchant.wine, white);
@@ -899,6 +959,10 @@ class AllocationIT {
 
     private JsonNode ownAllocation(User user) {
         return as(user).get("/api/allocations/me").body().path(0);
+    }
+
+    private String reasonAgainst(String action) {
+        return ownAllocation(kim).at("/actions/" + action + "/reason").asString();
     }
 
     private List<String> shares(String field) {

@@ -91,6 +91,8 @@ class BallotIT {
         excluded.post(path + "/entries", both).expect(202);
         shop.admin.put(exclusion, REASON).expect(204);
         excluded.delete(exclusion).expect(403);
+        assertThat(excluded.get(path + "/entries/me").at("actions").findValuesAsString("allowed"))
+                .containsExactly("true", "true");
         excluded.delete(path + "/entries/me").expect(204);
         excluded.get(path + "/entries/me").expect(404);
         excluded.post(path + "/entries").expect(202);
@@ -106,6 +108,8 @@ class BallotIT {
         assertThat(list.header("Cache-Control")).contains("public");
         shop.visitor.with("If-None-Match", list.header("ETag")).get(path + "/lots").expect(304);
         excluded.delete(path + "/entries/me").assertProblem(409, "SALE_CLOSED");
+        assertThat(excluded.get(path + "/entries/me").at("actions").findValuesAsString("reason"))
+                .containsExactly("SALE_CLOSED", "SALE_CLOSED");
         shop.admin.delete(exclusion).expect(409);
 
         shop.newCustomer().get(path + "/entries/me?optional=true").expect(204);

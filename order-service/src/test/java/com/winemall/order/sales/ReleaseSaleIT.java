@@ -1073,6 +1073,77 @@ class ReleaseSaleIT {
         merchant.awaitStored(sale, "CLOSED");
     }
 
+    // Actions.
+
+    @Test
+    void an_entry_offers_what_its_requests_would_get_and_asking_changes_nothing() {
+        var sale = merchant.opened(plan().quantity(3).perCustomer(2));
+        var guest = newGuest();
+        var first = enter(sale, guest).orderId();
+
+        assertThat(reasonAgainst("order", sale, guest))
+                .isEqualTo("ALREADY_ENTERED")
+                .isEqualTo(enter(sale, guest).code());
+        assertThat(reasonAgainst("leave", sale, guest))
+                .isEqualTo("NOT_WAITING")
+                .isEqualTo(leave(sale, guest).code());
+
+        shop.pay(toPay(first, guest), guest);
+        assertThat(me(sale, guest).text("/actions/order/allowed")).isEqualTo("true");
+        assertUnits(sale, 3, 2, 0, 1, 0);
+
+        merchant.command(sale, "pause");
+        await().until(() -> reasonAgainst("order", sale, guest).equals("SALE_NOT_OPEN"));
+        assertThat(enter(sale, guest).code()).isEqualTo("SALE_NOT_OPEN");
+        merchant.command(sale, "resume");
+        await().until(() -> reasonAgainst("order", sale, guest).isEmpty());
+
+        shop.pay(toPay(enter(sale, guest).expect(201).orderId(), guest), guest);
+        assertThat(reasonAgainst("order", sale, guest))
+                .isEqualTo("ALREADY_ENTERED")
+                .isEqualTo(enter(sale, guest).code());
+    }
+
+    @Test
+    void a_buyer_below_the_limit_is_told_that_the_release_is_sold_out_or_closed() {
+        var sale = merchant.opened(plan().quantity(1).perCustomer(2));
+        var guest = newGuest();
+        shop.pay(toPay(enter(sale, guest).orderId(), guest), guest);
+
+        assertThat(reasonAgainst("order", sale, guest))
+                .isEqualTo("SOLD_OUT")
+                .isEqualTo(enter(sale, guest).code());
+
+        merchant.command(sale, "close");
+        merchant.awaitStored(sale, "CLOSED");
+        assertThat(reasonAgainst("order", sale, guest))
+                .isEqualTo("SALE_CLOSED")
+                .isEqualTo(enter(sale, guest).code());
+    }
+
+    // A second device.
+
+    @Test
+    void a_new_connection_learns_of_a_place_on_the_waitlist_and_a_visitor_gets_no_frame() {
+        var sale = merchant.opened(plan().quantity(1).withWaitlist());
+        enter(sale, newGuest()).expect(201);
+        enter(sale, newGuest()).expect(202);
+        var waiting = newGuest();
+        assertThat(enter(sale, waiting).text("/actions/leave/allowed")).isEqualTo("true");
+
+        try (var ofVisitor = page(newGuest());
+                var second = page(waiting)) {
+            second.awaitFrame("entry", sale, "ENTERED");
+            assertThat(ofVisitor.frames()).isEmpty();
+        }
+        var places = waiting.get("/api/sales/waitlists/me");
+        assertThat(places.body()).hasSize(1);
+        assertThat(places.text("/0/saleId")).isEqualTo(sale.toString());
+        assertThat(places.number("/0/position")).isEqualTo(2);
+        leave(sale, waiting).expect(204);
+        assertThat(waiting.get("/api/sales/waitlists/me").body()).isEmpty();
+    }
+
     // Requests for more.
 
     @Test
@@ -1119,7 +1190,9 @@ class ReleaseSaleIT {
         var entry = enter(sale, guest);
         request(sale, guest, 3).expect(200);
         var early = requests(sale).text("/content/0/id");
-        assertThat(grant(sale, early, 2).code()).isEqualTo("SALE_NOT_CLOSED");
+        assertThat(grant(sale, early, 2).code())
+                .isEqualTo("SALE_NOT_CLOSED")
+                .isEqualTo(requests(sale).text("/content/0/actions/grant/reason"));
         withdraw(sale, guest);
         accept(entry.orderId());
         merchant.command(sale, "close");
@@ -1140,7 +1213,7 @@ class ReleaseSaleIT {
         var grants =
                 Stream.generate(() -> inBackground(() -> grant(sale, id, 2))).limit(3).toList();
         var placed = granted(guest, rejected.orderId());
-        accept(placed.orderId());
+saga.accept(placed.orderId(), new PricedLine(wine, LocalizedText.of("Almaviva"), PRICE, 2), WINDOW);
 
         assertThat(grants.stream().map(CompletableFuture::join).map(TestResponse::orderId))
                 .containsOnly(placed.orderId());
@@ -1152,6 +1225,16 @@ class ReleaseSaleIT {
         assertThat(placed.paymentWindow()).isEqualTo(Duration.ofHours(24));
         var mine = guest.get("/api/sales/" + sale + "/allocation-requests/me");
         assertThat(mine.number("granted")).isEqualTo(2);
+        assertThat(mine.at("actions").findValuesAsString("reason"))
+                .containsExactly("ALLOCATION_REQUEST_GRANTED", "ALLOCATION_REQUEST_GRANTED");
+        assertThat(guest.get("/api/sales/" + sale + "/grants/me").text("/0/orderId"))
+                .isEqualTo(placed.orderId().toString());
+        assertThat(admin.get("/api/sales/" + sale + "/grants/totals").number("unpaid"))
+                .isEqualTo(2);
+        var holders = "/api/sales/" + sale + "/holders";
+        assertThat(admin.get(holders).values("quantity")).containsExactly("1", "2");
+        assertThat(admin.get(holders + "?after=" + entry.orderId()).values("orderId"))
+                .containsExactly(placed.orderId().toString());
         assertThat(mine.orderId()).isEqualTo(placed.orderId());
         assertThat(withdraw(sale, guest).code()).isEqualTo("ALLOCATION_REQUEST_GRANTED");
         assertThat(request(sale, guest, 1).code()).isEqualTo("ALLOCATION_REQUEST_GRANTED");
@@ -1605,6 +1688,10 @@ class ReleaseSaleIT {
 
     private TestResponse me(SaleId sale, Client guest) {
         return guest.get("/api/sales/" + sale + "/entries/me");
+    }
+
+    private String reasonAgainst(String action, SaleId sale, Client guest) {
+        return me(sale, guest).expect(200).body().at("/actions/" + action + "/reason").asString("");
     }
 
     private void awaitAdmission(SaleId sale, Client guest) {

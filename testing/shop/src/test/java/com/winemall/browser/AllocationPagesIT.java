@@ -287,6 +287,39 @@ class AllocationPagesIT extends ShoppingTest {
     }
 
     @Test
+    void a_grant_that_another_tab_has_made_meanwhile_is_refused() {
+        offer(1, customer);
+        customer.login()
+                .put(allocation.path() + "/allocation-requests/me", Map.of("quantity", 2))
+                .expect(200);
+        openAsAdministrator(console);
+        page.locator(".shares .action > button").click();
+        grant(2);
+
+        button("Create order").click();
+
+        assertThat(page.locator("dialog[open]"))
+                .containsText("has been granted bottles in the meantime");
+        assertThat(shares().at("/0/grantedManually").asInt()).isEqualTo(2);
+    }
+
+    @Test
+    void a_customer_with_an_unpaid_grant_can_order_the_share_and_then_has_to_pay_first() {
+        offer(2, customer);
+        grant(1);
+        logIn(customer.login());
+        open("/allocations");
+
+        button("Decrease quantity").click();
+        button("Order 1 bottle for 250,000 won").click();
+        shownOrder(customer).awaitStatus("NOTPAYED");
+
+        open("/allocations");
+        assertThat(page.getByText("You can order the rest once your order is paid.")).isVisible();
+        saveScreenshot("allocation-blocked");
+    }
+
+    @Test
     void the_pages_are_accessible_and_fit_a_phone() {
         offer(3, customer);
         logInWithForm(customer.login());
@@ -311,6 +344,12 @@ class AllocationPagesIT extends ShoppingTest {
                         .map(it -> Map.of("email", it.login().email(), "quantity", bottles))
                         .toList();
         merchant.login().put(allocation.path() + "/allocations", list).expect(200);
+    }
+
+    private void grant(int bottles) {
+        merchant.post(
+                allocation.path() + "/allocations/grants",
+                Map.of("email", customer.login().email(), "quantity", bottles));
     }
 
     private JsonNode shares() {

@@ -632,6 +632,89 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
+    void a_place_that_was_taken_on_another_device_is_shown_and_listed() {
+        var customer = logIn();
+        var release = soldOutRelease(List.of(shop.newShopper(), customer));
+        var campaign = merchant.startCampaign(1, 50_000, Map.of());
+        var first = shop.newShopper();
+        eventually().until(() -> first.claim(campaign).body().has("couponCode"));
+        customer.claim(campaign).expect(202);
+
+        open(release);
+        assertThat(position()).hasText("2nd");
+        assertThat(button("Leave waitlist")).isVisible();
+        open("/coupons");
+        assertThat(page.getByText("1st on the waitlist")).isVisible();
+
+        open("/orders");
+        var badges = page.locator("[aria-labelledby=waitlists] .badge");
+        assertThat(badges).hasText(new String[] {"2nd on the waitlist", "1st on the waitlist"});
+        saveScreenshot("orders-waitlists");
+        button("Leave waitlist").first().click();
+        page.locator("dialog[open]").getByText("Leave waitlist").click();
+        assertThat(badges).hasText(new String[] {"1st on the waitlist"});
+        customer.entryIn(release).expect(404);
+    }
+
+    @Test
+    void a_lot_from_another_device_is_shown_and_gets_its_result() {
+        var customer = logIn();
+        var release = openLottery(60, Map.of());
+        customer.enter(release).expect(202);
+        page.clock().install();
+        var sent = recordEntries();
+
+        open(release);
+
+        assertThat(heading("You are in the draw")).isVisible();
+        advanceClocksTo(release.startsAt().plusSeconds(2));
+        assertThat(heading(ADMITTED)).isVisible();
+        assertThat(sent).isEmpty();
+    }
+
+    @Test
+    void an_expired_winner_is_not_told_that_the_bottle_is_on_sale_and_can_wait_for_it() {
+        logIn();
+        var release = merchant.openSale(addWine(1), 1, Map.of("hasWaitlist", true));
+        openAndConnect(pageOf(release));
+        button("Order one bottle").click();
+        assertThat(button("Pay 250,000 won")).isVisible();
+        var next = shop.newShopper();
+        next.enter(release).expect(202);
+
+        shop.advanceClockTo(shop.now().plus(Duration.ofMinutes(11)));
+
+        assertThat(page.getByText("The bottles are no longer reserved for you.")).isVisible();
+        eventually().until(() -> next.entryIn(release).body().has("orderId"));
+        button("Try again").click();
+        assertThat(button("Join the waitlist in 1st place")).isVisible();
+    }
+
+    @Test
+    void a_closed_release_shows_a_granted_bottle_that_is_unpaid() {
+        var customer = logIn();
+        var release = openRelease(Map.of());
+        customer.orderOf(customer.enter(release)).awaitStatus("NOTPAYED").pay();
+        customer.login()
+                .put(release.path() + "/allocation-requests/me", Map.of("quantity", 1))
+                .expect(200);
+        merchant.post(release.path() + "/close", Map.of());
+        eventually()
+                .until(() -> !customer.login().get(release.path() + "/grants/me").body().isEmpty());
+
+        open(release);
+        assertThat(page.locator(".notice.warning"))
+                .containsText("We have reserved 1 more for you. Your order is awaiting payment.");
+        assertThat(link("Pay now")).isVisible();
+        saveScreenshot("closed-release-grant");
+
+        openAsAdministrator("/console/sales/" + release.id());
+        assertThat(page.locator(".stats").first().locator("div:has-text('Reserved') dd")).hasText("1");
+assertThat(page.locator("section:has(h2:text('Reserved, awaiting payment')) tbody tr a")).hasCount(1);
+        saveScreenshot("closed-release-grant-console");
+    }
+
+    @Test
     void a_customer_can_cancel_a_backorder() {
         var customer = logIn();
         var release = soldOutRelease(List.of());
