@@ -2675,7 +2675,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PageOfOwnCoupon"
+                $ref: "#/components/schemas/Wallet"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
@@ -13142,6 +13142,34 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 409 SHOP_NOT_OPEN
+  /api/sales/waitlists/me:
+    get:
+      description: |-
+        Returns one place for each wine that the caller waits for, newest first.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 409 `SHOP_NOT_OPEN`.
+      operationId: entryListWaitlists
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/WaitlistPlace"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List your waitlists
+      tags:
+      - Entry
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 409 SHOP_NOT_OPEN
+      x-roles:
+      - CUSTOMER
   /api/sales/{id}:
     delete:
       description: |-
@@ -13893,11 +13921,11 @@ paths:
   /api/sales/{id}/allocations/grants:
     post:
       description: |-
-        Places an order from the units not assigned to any share or order. Fails with `ADULT_CHECK_REQUIRED` if the customer has not passed age verification.
+        Places an order from the units not assigned to any share or order. Fails with `ADULT_CHECK_REQUIRED` if the customer has not passed age verification. Send `grantedBefore` so that two staff members, or two tabs, cannot both make the same grant.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `OVER_ALLOCATED`, `REQUEST_IN_PROGRESS`, `SHOP_ON_HOLIDAY`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `GRANTED_MEANWHILE`, `OVER_ALLOCATED`, `REQUEST_IN_PROGRESS`, `SHOP_ON_HOLIDAY`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: listGrantManually
       parameters:
       - description: The sale ID.
@@ -13945,6 +13973,7 @@ paths:
       - 403 ADULT_CHECK_REQUIRED
       - 403 CONFLICT_OF_INTEREST
       - 404 SALE_NOT_FOUND
+      - 409 GRANTED_MEANWHILE
       - 409 OVER_ALLOCATED
       - 409 REQUEST_IN_PROGRESS
       - 409 SHOP_ON_HOLIDAY
@@ -14749,6 +14778,85 @@ paths:
       - 409 WRONG_STATUS
       x-roles:
       - SUPPORT
+      - ADMIN
+  /api/sales/{id}/grants/me:
+    get:
+      description: |-
+        Returns the unpaid orders for the caller's allocation requests in a release.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `SHOP_NOT_OPEN`.
+      operationId: allocationRequestListMine
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/UnpaidGrant"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List your unpaid grants
+      tags:
+      - AllocationRequest
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 SALE_NOT_FOUND
+      - 409 SHOP_NOT_OPEN
+      x-roles:
+      - CUSTOMER
+  /api/sales/{id}/grants/totals:
+    get:
+      description: |-
+        The counters of the release do not include these units.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
+      operationId: allocationRequestTotals
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
+        name: productId
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/GrantTotals"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Retrieve a release's grant totals
+      tags:
+      - AllocationRequest
+      x-problem-codes:
+      - 404 SALE_NOT_FOUND
+      x-roles:
       - ADMIN
   /api/sales/{id}/holders:
     get:
@@ -20123,6 +20231,9 @@ components:
       type: object
       description: One wine in an allocation.
       properties:
+        actions:
+          $ref: "#/components/schemas/GrantActions"
+          description: "What staff can do now; only in `GET /api/allocations/{id}`."
         available:
           type: integer
           format: int32
@@ -20173,6 +20284,9 @@ components:
       type: object
       description: "An allocation request: a customer's request for additional units."
       properties:
+        actions:
+          $ref: "#/components/schemas/GrantActions"
+          description: What staff can do now. The stock is checked only by the request.
         customerId:
           type: string
           format: uuid
@@ -20202,6 +20316,7 @@ components:
           format: uuid
           description: The sale ID.
       required:
+      - actions
       - customerId
       - id
       - quantity
@@ -22349,6 +22464,25 @@ components:
       - country
       - refunded
       - sent
+    CouponWaitlistPlace:
+      type: object
+      description: A customer's place on the waitlist of a campaign.
+      properties:
+        campaignId:
+          type: string
+          format: uuid
+          description: The campaign ID.
+        name:
+          type: string
+          description: The campaign name.
+        position:
+          type: integer
+          format: int64
+          description: "The position on the waitlist, starting at 1."
+      required:
+      - campaignId
+      - name
+      - position
     CreateCampaign:
       type: object
       description: A request to create a coupon campaign.
@@ -23948,6 +24082,19 @@ components:
       - qrCode
       - secret
       - uri
+    EntryActions:
+      type: object
+      description: What the caller can do in a sale now. An action is absent if its
+        request would change nothing.
+      properties:
+        leave:
+          $ref: "#/components/schemas/ActionView"
+          description: "`DELETE /api/sales/{id}/entries/me`, which declines an allocation."
+        order:
+          $ref: "#/components/schemas/ActionView"
+          description: "`POST /api/sales/{id}/entries`, which also changes an entry\
+            \ in a ballot. It is allowed if at least one choice of quantities would\
+            \ be accepted."
     EntryItem:
       type: object
       description: One wine in a sale entry.
@@ -23993,6 +24140,10 @@ components:
         acceptsFewer:
           type: boolean
           description: Whether the customer accepts fewer units; draw entries only.
+        actions:
+          $ref: "#/components/schemas/EntryActions"
+          description: "What the caller can do now. The response to a new entry has\
+            \ only `leave`, and only in a release."
         drawAt:
           type: string
           format: date-time
@@ -24601,6 +24752,32 @@ components:
           - DELIVERY
       required:
       - type
+    GrantActions:
+      type: object
+      description: What staff can do now.
+      properties:
+        grant:
+          $ref: "#/components/schemas/ActionView"
+          description: Whether at least one unit can be granted. The request also
+            checks the customer.
+      required:
+      - grant
+    GrantTotals:
+      type: object
+      description: "The units that allocation requests were granted, excluding ended\
+        \ orders."
+      properties:
+        paid:
+          type: integer
+          format: int64
+          description: The units in paid orders.
+        unpaid:
+          type: integer
+          format: int64
+          description: The units in unpaid orders.
+      required:
+      - paid
+      - unpaid
     GroupChange:
       type: object
       description: A group membership update.
@@ -24747,7 +24924,8 @@ components:
         number:
           type: integer
           format: int64
-          description: "The admission sequence number, starting at 1."
+          description: "The admission sequence number, starting at 1. A granted allocation\
+            \ request has that of the customer's first order."
         orderId:
           type: string
           format: uuid
@@ -27265,6 +27443,13 @@ components:
           maxLength: 254
           minLength: 1
           pattern: ^\s*\S
+        grantedBefore:
+          type: integer
+          format: int32
+          description: "The customer's `grantedManually` in the list that the caller\
+            \ has read, or 0 if the customer is not on it. The request fails with\
+            \ `GRANTED_MEANWHILE` if it is higher now."
+          minimum: 0
         quantity:
           type: integer
           format: int32
@@ -29501,6 +29686,9 @@ components:
       description: An allocation offered to the current customer. Top-level wine fields
         describe the first item.
       properties:
+        actions:
+          $ref: "#/components/schemas/ShareActions"
+          description: What the caller can do now.
         cancellationMessage:
           type: string
           description: The merchant's cancellation message; present only after cancellation.
@@ -29576,6 +29764,7 @@ components:
           format: int32
           description: The units ordered from the share.
       required:
+      - actions
       - declined
       - endsAt
       - granted
@@ -29593,6 +29782,9 @@ components:
       type: object
       description: The current customer's allocation request.
       properties:
+        actions:
+          $ref: "#/components/schemas/RequestActions"
+          description: What the caller can do now.
         granted:
           type: integer
           format: int32
@@ -29606,6 +29798,7 @@ components:
           format: int32
           description: The number of units requested; 0 if there is no request.
       required:
+      - actions
       - quantity
     OwnCoupon:
       type: object
@@ -29656,6 +29849,9 @@ components:
       type: object
       description: The customer's share of one wine.
       properties:
+        actions:
+          $ref: "#/components/schemas/RequestActions"
+          description: What the caller can do with a request for this wine now.
         cancellationMessage:
           type: string
           description: The merchant's cancellation message; present only after cancellation.
@@ -29705,6 +29901,7 @@ components:
           format: int32
           description: The units ordered from the share.
       required:
+      - actions
       - declined
       - granted
       - grantedManually
@@ -30098,21 +30295,6 @@ components:
           description: The items on this page.
           items:
             $ref: "#/components/schemas/OrderView"
-        page:
-          $ref: "#/components/schemas/Page"
-          description: The pagination details.
-      required:
-      - content
-      - page
-    PageOfOwnCoupon:
-      type: object
-      description: One page of a paginated list.
-      properties:
-        content:
-          type: array
-          description: The items on this page.
-          items:
-            $ref: "#/components/schemas/OwnCoupon"
         page:
           $ref: "#/components/schemas/Page"
           description: The pagination details.
@@ -33476,6 +33658,20 @@ components:
       - allocation
       - name
       - saleId
+    RequestActions:
+      type: object
+      description: What the caller can do with an allocation request for one wine
+        now.
+      properties:
+        requestMore:
+          $ref: "#/components/schemas/ActionView"
+          description: "`PUT /api/sales/{id}/allocation-requests/me`."
+        withdrawRequest:
+          $ref: "#/components/schemas/ActionView"
+          description: "`DELETE /api/sales/{id}/allocation-requests/me`; absent if\
+            \ there is no request that could still get units."
+      required:
+      - requestMore
     RequestedCase:
       type: object
       description: A mixed case that an order asked for.
@@ -34952,6 +35148,29 @@ components:
           pattern: ^\s*\S
       required:
       - settlement
+    ShareActions:
+      type: object
+      description: What the caller can do with a share now. An action is absent if
+        its request would change nothing.
+      properties:
+        leave:
+          $ref: "#/components/schemas/ActionView"
+          description: "`DELETE /api/sales/{id}/entries/me`, which declines the offer."
+        order:
+          $ref: "#/components/schemas/ActionView"
+          description: "`POST /api/sales/{id}/entries`. It is allowed if at least\
+            \ one choice of quantities would be accepted."
+        requestMore:
+          $ref: "#/components/schemas/ActionView"
+          description: "`PUT /api/sales/{id}/allocation-requests/me`, for the first\
+            \ wine."
+        withdrawRequest:
+          $ref: "#/components/schemas/ActionView"
+          description: "`DELETE /api/sales/{id}/allocation-requests/me`, for the first\
+            \ wine."
+      required:
+      - order
+      - requestMore
     ShareOrder:
       type: object
       description: An order placed from an allocation.
@@ -36812,6 +37031,26 @@ components:
           minLength: 1
       required:
       - password
+    UnpaidGrant:
+      type: object
+      description: An unpaid order for an allocation request.
+      properties:
+        orderId:
+          type: string
+          format: uuid
+          description: The order ID.
+        productId:
+          type: string
+          format: uuid
+          description: The product ID.
+        quantity:
+          type: integer
+          format: int32
+          description: The number of units in the order.
+      required:
+      - orderId
+      - productId
+      - quantity
     UnpaidLimit:
       type: object
       description: The limits on a customer's unpaid bottles.
@@ -37130,6 +37369,52 @@ components:
       required:
       - detail
       - subject
+    WaitlistPlace:
+      type: object
+      description: A customer's place on the waitlist for one wine of a release.
+      properties:
+        name:
+          type: string
+          description: The sale name.
+        position:
+          type: integer
+          format: int64
+          description: "The position on the waitlist, starting at 1."
+        productId:
+          type: string
+          format: uuid
+          description: The product ID.
+        saleId:
+          type: string
+          format: uuid
+          description: The sale ID.
+      required:
+      - name
+      - position
+      - productId
+      - saleId
+    Wallet:
+      type: object
+      description: "One page of the current customer's coupons, and the campaigns\
+        \ in which the customer waits for one."
+      properties:
+        content:
+          type: array
+          description: The coupons on this page.
+          items:
+            $ref: "#/components/schemas/OwnCoupon"
+        page:
+          $ref: "#/components/schemas/Page"
+          description: The pagination details.
+        waitlists:
+          type: array
+          description: "All places on waitlists, newest first; the same on each page."
+          items:
+            $ref: "#/components/schemas/CouponWaitlistPlace"
+      required:
+      - content
+      - page
+      - waitlists
     WebhookDelivery:
       type: object
       description: The delivery of one event to one webhook endpoint.

@@ -73,6 +73,12 @@ export const salesOf = (
         a.startsAt.localeCompare(b.startsAt),
     )[0],
   share: allocations
-    .flatMap((allocation) => sharesOf(allocation).map((it) => ({ ...allocation, ...it })))
+    .flatMap((allocation) =>
+      sharesOf(allocation).map((it) => ({
+        ...allocation,
+        ...it,
+        actions: { ...allocation.actions, ...it.actions },
+      })),
+    )
     .find((it) => it.productId === wine.id && unitsLeft(it) > 0),
 });

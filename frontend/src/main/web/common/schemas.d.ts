@@ -766,6 +766,9 @@ export interface paths {
     "/api/sales/receipt-keys": {
         get: operations["releaseReportReceiptKeys"];
     };
+    "/api/sales/waitlists/me": {
+        get: operations["entryListWaitlists"];
+    };
     "/api/sales/{id}": {
         get: operations["saleFind"];
         delete: operations["saleDelete"];
@@ -825,6 +828,12 @@ export interface paths {
     "/api/sales/{id}/exclusions/{customerId}": {
         put: operations["saleExclude"];
         delete: operations["saleReadmit"];
+    };
+    "/api/sales/{id}/grants/me": {
+        get: operations["allocationRequestListMine"];
+    };
+    "/api/sales/{id}/grants/totals": {
+        get: operations["allocationRequestTotals"];
     };
     "/api/sales/{id}/holders": {
         get: operations["releaseReportHolders"];
@@ -1341,6 +1350,7 @@ export interface components {
             stalled: boolean;
         };
         AllocationItem: {
+            actions?: components["schemas"]["GrantActions"];
             available?: number;
             cancellationMessage?: string;
             leftover: components["schemas"]["Leftover"];
@@ -1351,6 +1361,7 @@ export interface components {
             totals?: components["schemas"]["AllocationTotals"];
         };
         AllocationRequestView: {
+            actions: components["schemas"]["GrantActions"];
             customerId: string;
             granted?: number;
             id: string;
@@ -1832,6 +1843,11 @@ export interface components {
             refunded: components["schemas"]["ShippedVolume"];
             sent: components["schemas"]["ShippedVolume"];
         };
+        CouponWaitlistPlace: {
+            campaignId: string;
+            name: string;
+            position: number;
+        };
         CreateCampaign: {
             discount: components["schemas"]["Discount"];
             minimumSubtotal?: number;
@@ -2203,6 +2219,10 @@ export interface components {
             secret: string;
             uri: string;
         };
+        EntryActions: {
+            leave?: components["schemas"]["ActionView"];
+            order?: components["schemas"]["ActionView"];
+        };
         EntryItem: {
             lost?: number;
             orderId?: string;
@@ -2214,6 +2234,7 @@ export interface components {
         };
         EntryView: {
             acceptsFewer?: boolean;
+            actions?: components["schemas"]["EntryActions"];
             drawAt?: string;
             excluded?: boolean;
             exclusionReason?: string;
@@ -2357,6 +2378,13 @@ export interface components {
             note?: string;
             storeId?: string;
             type: "PICKUP" | "DELIVERY";
+        };
+        GrantActions: {
+            grant: components["schemas"]["ActionView"];
+        };
+        GrantTotals: {
+            paid: number;
+            unpaid: number;
         };
         GroupChange: {
             add?: string[];
@@ -2958,6 +2986,7 @@ export interface components {
         };
         NewGrant: {
             email: string;
+            grantedBefore?: number;
             quantity: number;
         };
         NewHoliday: {
@@ -3426,6 +3455,7 @@ export interface components {
             type: "order.backordered" | "order.payment_requested" | "order.updated" | "order.ready" | "order.collected" | "order.shipped" | "order.delivered" | "order.canceled";
         };
         OwnAllocation: {
+            actions: components["schemas"]["ShareActions"];
             cancellationMessage?: string;
             declined: boolean;
             endsAt: string;
@@ -3446,6 +3476,7 @@ export interface components {
             taken: number;
         };
         OwnAllocationRequest: {
+            actions: components["schemas"]["RequestActions"];
             granted?: number;
             orderId?: string;
             quantity: number;
@@ -3462,6 +3493,7 @@ export interface components {
             validUntil: string;
         };
         OwnItem: {
+            actions: components["schemas"]["RequestActions"];
             cancellationMessage?: string;
             declined: boolean;
             granted: number;
@@ -3573,10 +3605,6 @@ export interface components {
         };
         PageOfOrderView: {
             content: components["schemas"]["OrderView"][];
-            page: components["schemas"]["Page"];
-        };
-        PageOfOwnCoupon: {
-            content: components["schemas"]["OwnCoupon"][];
             page: components["schemas"]["Page"];
         };
         PageOfOwnTerm: {
@@ -4322,6 +4350,10 @@ export interface components {
             name: string;
             saleId: string;
         };
+        RequestActions: {
+            requestMore: components["schemas"]["ActionView"];
+            withdrawRequest?: components["schemas"]["ActionView"];
+        };
         RequestedCase: {
             caseId: string;
             quantity: number;
@@ -4639,6 +4671,12 @@ export interface components {
         };
         Settlement: {
             settlement: string;
+        };
+        ShareActions: {
+            leave?: components["schemas"]["ActionView"];
+            order: components["schemas"]["ActionView"];
+            requestMore: components["schemas"]["ActionView"];
+            withdrawRequest?: components["schemas"]["ActionView"];
         };
         ShareOrder: {
             orderId: string;
@@ -5044,6 +5082,11 @@ export interface components {
         Unlink: {
             password: string;
         };
+        UnpaidGrant: {
+            orderId: string;
+            productId: string;
+            quantity: number;
+        };
         UnpaidLimit: {
             raised?: components["schemas"]["RaisedLimit"];
             shopBottlesMax: number;
@@ -5116,6 +5159,17 @@ export interface components {
         Violation: {
             detail: string;
             subject: string;
+        };
+        WaitlistPlace: {
+            name: string;
+            position: number;
+            productId: string;
+            saleId: string;
+        };
+        Wallet: {
+            content: components["schemas"]["OwnCoupon"][];
+            page: components["schemas"]["Page"];
+            waitlists: components["schemas"]["CouponWaitlistPlace"][];
         };
         WebhookDelivery: {
             attemptedAt?: string;
@@ -6363,7 +6417,7 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["PageOfOwnCoupon"];
+                    "application/json": components["schemas"]["Wallet"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -10129,6 +10183,16 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    entryListWaitlists: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["WaitlistPlace"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     saleFind: {
         parameters: {
             path: {
@@ -10660,6 +10724,39 @@ export interface operations {
         };
         responses: {
             204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    allocationRequestListMine: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["UnpaidGrant"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    allocationRequestTotals: {
+        parameters: {
+            query?: {
+                productId?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["GrantTotals"];
+                };
             };
             default: components["responses"]["Problem"];
         };

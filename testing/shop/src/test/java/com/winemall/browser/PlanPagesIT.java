@@ -80,6 +80,24 @@ class PlanPagesIT extends ConsoleTest {
     }
 
     @Test
+    void bottles_that_the_release_holds_are_not_missing_in_whichever_row_their_wine_is() {
+        var wine = merchant.addWine(60);
+        var release = planRelease(wine, 60, Map.of());
+        merchant.awaitStock(wine, Stock.available(0).andHeld(60));
+        openAsAdministrator("/console/sales/plan/" + release.id());
+        choose(merchant.addWine(60));
+        button("Add another wine").click();
+        choose(wine);
+        var quantity = page.locator("[name=quantity]").last();
+        var warning = page.locator("main .notice.warning:has-text('You need')");
+
+        quantity.fill("62");
+        assertThat(warning).containsText("You need 2 more units");
+        quantity.fill("60");
+        assertThat(warning).hasCount(0);
+    }
+
+    @Test
     void an_invalid_field_that_is_collapsed_is_shown() {
         var release = planRelease(merchant.addWine(60), 60, Map.of());
         openAsAdministrator("/console/sales/plan/" + release.id());
