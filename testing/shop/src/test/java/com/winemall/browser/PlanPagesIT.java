@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static com.winemall.browser.Console.mainAction;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.shop.Stock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
