@@ -11,7 +11,10 @@ import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 
 /** What the server would say to a customer who has just won. */
-const NONE = { quantity: 0, actions: { requestMore: { allowed: true } } };
+const NONE = {
+  quantity: 0,
+  actions: { requestMore: { allowed: true }, withdrawRequest: { allowed: false } },
+};
 
 type Props = {
   /** The bottles in one unit of the wine. */

@@ -129,7 +129,8 @@ class AllocationIT {
 
         assertThat(ownAllocation(kim).get("actions").toString())
                 .isEqualTo(
-                        "{\"order\":{\"allowed\":true},\"leave\":{\"allowed\":true},\"requestMore\":{\"allowed\":true}}");
+                        "{\"order\":{\"allowed\":true},\"leave\":{\"allowed\":true},\"requestMore\":{\"allowed\":true},"
+                                + "\"withdrawRequest\":{\"allowed\":false,\"reason\":\"NO_EFFECT\"}}");
         take(kim, 1, "first").expect(201);
         request(kim, 1).expect(200);
         assertThat(reasonAgainst("order"))

@@ -241,8 +241,7 @@ class AllocationController {
             @Nullable List<OwnItem> items,
             ShareActions actions) {}
 
-    /// What the caller can do with a share now. An action is absent if its request would change
-    /// nothing.
+    /// What the caller can do with a share now.
     ///
     /// @param order `POST /api/sales/{id}/entries`. It is allowed if at least one choice of
     ///   quantities would be accepted
@@ -251,9 +250,9 @@ class AllocationController {
     /// @param withdrawRequest `DELETE /api/sales/{id}/allocation-requests/me`, for the first wine
     record ShareActions(
             ActionView order,
-            @Nullable ActionView leave,
+            ActionView leave,
             ActionView requestMore,
-            @Nullable ActionView withdrawRequest) {}
+            ActionView withdrawRequest) {}
 
     /// The customer's share of one wine.
     ///

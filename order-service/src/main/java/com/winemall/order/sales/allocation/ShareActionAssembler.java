@@ -17,7 +17,6 @@ import com.winemall.order.sales.web.SaleProblemMapper;
 import com.winemall.starter.web.Caller;
 import java.time.Clock;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Lists the actions on an allocation, by running the checks of their requests in the same order.
@@ -37,10 +36,10 @@ record ShareActionAssembler(
         });
     }
 
-    @Nullable ActionView decline(Sale allocation, ShareRules rules) {
-        return rules.hasNothingToDecline()
-                ? null
-                : decide(() -> problemMapper.throwIfRejected(allocation, rules.checkDecline()));
+    ActionView decline(Sale allocation, ShareRules rules) {
+        return decide(
+                rules.hasNothingToDecline(),
+                () -> problemMapper.throwIfRejected(allocation, rules.checkDecline()));
     }
 
     RequestActions request(Sale item, ShareRules rules, Caller caller) {
@@ -49,11 +48,11 @@ record ShareActionAssembler(
                     gate.requireForRequestBeyondShare(caller);
                     problemMapper.throwIfRejected(item, rules.checkRequest(item.id()));
                 }),
-                rules.hasRequest(item.id())
-                        ? decide(() ->
+                decide(
+                        !rules.hasRequest(item.id()),
+                        () ->
                                 problemMapper.throwIfRejected(
-                                        item, rules.checkRequestWithdrawal(item.id())))
-                        : null);
+                                        item, rules.checkRequestWithdrawal(item.id()))));
     }
 
     GrantActions grant(Sale item, AllocationBalances balances) {

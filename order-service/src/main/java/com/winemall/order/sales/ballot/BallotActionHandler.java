@@ -175,7 +175,9 @@ public class BallotActionHandler implements CustomerActionHandler {
                 0,
                 null,
                 null,
-                new RequestActions(ActionGuard.decide(() -> request(ballot, caller, 1)), null));
+                new RequestActions(
+                        ActionGuard.decide(() -> request(ballot, caller, 1)),
+                        ActionGuard.decide(() -> cancelRequest(ballot, caller))));
     }
 
     @Override

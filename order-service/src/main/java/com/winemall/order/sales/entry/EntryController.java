@@ -246,16 +246,19 @@ class EntryController {
         }
     }
 
-    /// A customer who waits for every wine has nothing to enter for. These are the thousands who
-    /// poll their positions.
+    /// A customer who waits for every wine would only get the same positions. These are the
+    /// thousands who poll, so Redis is not asked again for them.
     private EntryView withOrderAction(EntryView entry, Sale sale, Caller caller) {
         var id = sale.id().value();
-        if (entry.waitlistCount() == saleFinder.offer(id).items().size()) {
-            return entry;
-        }
+        boolean waitsForAll = entry.waitlistCount() == saleFinder.offer(id).items().size();
         return entry.withOrder(
-                ActionGuard.decide(() ->
-                        actions.of(sale)
-                                .checkEntry(validator.check(id, caller, null, null, null, null))));
+                ActionGuard.decide(
+                        waitsForAll,
+                        () -> {
+                            var validated = validator.check(id, caller, null, null, null, null);
+                            if (!waitsForAll) {
+                                actions.of(sale).checkEntry(validated);
+                            }
+                        }));
     }
 }

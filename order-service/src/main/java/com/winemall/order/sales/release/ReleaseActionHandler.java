@@ -110,14 +110,14 @@ public class ReleaseActionHandler implements CustomerActionHandler {
                     requireMayRequest(release, caller);
                     requireNotGranted(request);
                 });
+        var actions =
+                new RequestActions(
+                        requestMore,
+                        ActionGuard.decide(request == null, () -> requireNotGranted(request)));
         return request == null
-                ? new OwnAllocationRequest(0, null, null, new RequestActions(requestMore, null))
+                ? new OwnAllocationRequest(0, null, null, actions)
                 : new OwnAllocationRequest(
-                        request.quantity(),
-                        request.granted(),
-                        request.orderId(),
-                        new RequestActions(
-                                requestMore, ActionGuard.decide(() -> requireNotGranted(request))));
+                        request.quantity(), request.granted(), request.orderId(), actions);
     }
 
     @Override

@@ -10,6 +10,12 @@ public interface ActionGuard {
     /// @throws ProblemException as the request would
     void check();
 
+    /// @param isRedundant whether the request would change nothing if it passed the checks
+    static ActionView decide(boolean isRedundant, ActionGuard guard) {
+        var decision = decide(guard);
+        return isRedundant && decision.allowed() ? ActionView.NO_EFFECT : decision;
+    }
+
     /// Runs the checks, and reports their result instead of throwing it.
     static ActionView decide(ActionGuard guard) {
         try {

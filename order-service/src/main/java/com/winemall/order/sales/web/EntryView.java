@@ -9,6 +9,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A customer's entry in a sale.
@@ -88,13 +89,13 @@ public record EntryView(
     }
 
     /// Adds whether the customer can leave.
-    public EntryView withLeave(@Nullable ActionView leave) {
+    public EntryView withLeave(ActionView leave) {
         return withActions(new EntryActions(null, leave));
     }
 
-    /// Adds whether the customer can enter again.
+    /// Adds whether the customer can enter again, after [#withLeave].
     public EntryView withOrder(ActionView order) {
-        return withActions(new EntryActions(order, actions == null ? null : actions.leave()));
+        return withActions(new EntryActions(order, Objects.requireNonNull(actions).leave()));
     }
 
     /// Returns the number of wines on whose waitlists the customer is.

@@ -123,8 +123,7 @@ public final class ShareRules {
 
     /// Returns whether the customer has declined every unit that is left to order.
     public boolean hasNothingToDecline() {
-        return open().findAny().isPresent()
-                && open().allMatch(it -> it.share().declined() || it.remaining() == 0);
+        return open().allMatch(it -> it.share().declined() || it.remaining() == 0);
     }
 
     public Optional<SaleRejection> checkRequest(SaleId item) {
