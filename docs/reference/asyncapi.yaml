@@ -276,6 +276,8 @@ channels:
         $ref: "#/components/messages/CouponWaitlisted"
       CouponWaitlistLeft:
         $ref: "#/components/messages/CouponWaitlistLeft"
+      CouponRevoked:
+        $ref: "#/components/messages/CouponRevoked"
     bindings:
       kafka:
         bindingVersion: "0.5.0"
@@ -6738,6 +6740,53 @@ components:
             version: 3
             campaignName: 봄맞이 할인
             closed: true
+            at: "2026-01-02T03:04:05.006007Z"
+    CouponRevoked:
+      name: CouponRevoked
+      description: Staff have revoked a user's coupon. No later event about the claim follows.
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: CouponRevoked
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        title: CouponRevoked
+        type: object
+        required:
+          - campaignId
+          - customerId
+          - version
+          - campaignName
+          - at
+        properties:
+          campaignId:
+            $ref: "#/components/schemas/CampaignId"
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          version:
+            type: integer
+            format: int64
+          campaignName:
+            type: string
+          at:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The customerId.
+      examples:
+        - name: full
+          payload:
+            campaignId: "0199a0b0-0000-7000-8000-000000000006"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            version: 4
+            campaignName: 봄맞이 할인
             at: "2026-01-02T03:04:05.006007Z"
     StockReserved:
       name: StockReserved

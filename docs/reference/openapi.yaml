@@ -2472,7 +2472,7 @@ paths:
   /api/coupon-campaigns/{campaignId}/close:
     post:
       description: |-
-        Stops further coupons from being claimed or issued. With `revoke`, also invalidates unused coupons.
+        Stops further coupons from being claimed or issued. With `revoke`, also invalidates unused coupons, and emails their owners.
 
         **Roles:** `ADMIN`.
 
@@ -2947,12 +2947,12 @@ paths:
   /api/customers:
     get:
       description: |-
-        Returns up to 20 customers that match part of a recipient's name, or the last 4 to 8 digits of a phone number. Returns 503 if user-service is unavailable.
+        Returns up to 20 customers that match parts of a recipient's name or a billed company, or the last 4 to 8 digits of a phone number. Capitals, accents and punctuation are ignored, and `ue` matches `ü`. Returns 503 if user-service is unavailable.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: customerSearch
       parameters:
-      - description: "A phone number, or part of a recipient's name."
+      - description: "A phone number, or parts of a recipient's name or a company."
         in: query
         name: q
         required: true
@@ -6674,6 +6674,41 @@ paths:
       - CELLAR
       - SUPPORT
       - ADMIN
+  /api/orders/{id}/default-buyer:
+    get:
+      description: |-
+        Returns what invoices show unless a billing address is set, to prefill one. Returns 503 if user-service is unavailable.
+
+        **Roles:** `CUSTOMER`, `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`.
+      operationId: orderInvoiceDefaultBuyer
+      parameters:
+      - description: The order ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DefaultBuyer"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Retrieve an order's default buyer
+      tags:
+      - OrderInvoice
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      x-roles:
+      - CUSTOMER
+      - SUPPORT
+      - ADMIN
   /api/orders/{id}/delivery:
     delete:
       description: |-
@@ -9739,6 +9774,80 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 409 SHOP_NOT_OPEN
+  /api/products/food-information/missing:
+    get:
+      description: |-
+        Returns the `missingFoodInformation` that a new product would have.
+
+        **Roles:** `ADMIN`.
+      operationId: productListMissing
+      parameters:
+      - description: The product type.
+        in: query
+        name: type
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - RED
+          - WHITE
+          - ROSE
+          - SPARKLING
+          - DESSERT
+          - FORTIFIED
+          - GOODS
+      - description: The vintage year.
+        in: query
+        name: vintage
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+      - description: Whether the wine is a blend of vintages.
+        in: query
+        name: nonVintage
+        required: false
+        schema:
+          type:
+          - boolean
+          - "null"
+      - description: "The names of the fields that have a value, such as `abv`."
+        in: query
+        name: filled
+        required: false
+        schema:
+          type:
+          - array
+          - "null"
+          items:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  type: string
+                  enum:
+                  - ALLERGENS
+                  - ALCOHOL
+                  - RESPONSIBLE_BUSINESS
+                  - INGREDIENTS
+                  - ENERGY
+                  - NUTRIENTS
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Check a draft's food information
+      tags:
+      - Product
+      x-roles:
+      - ADMIN
   /api/products/imports:
     post:
       description: |-
@@ -17407,11 +17516,11 @@ paths:
   /api/users/confirmations:
     post:
       description: |-
-        Takes the token from the `/confirm?token=` link emailed after sign-up or an email change. Returns `LOGIN_REQUIRED` without the access token of the account that requested the link. Other unconfirmed accounts with the address become guests. If the address only subscribes to the mailing list, the account inherits its consent and groups. Returns `EMAIL_TAKEN` if another account has confirmed the same mailbox (`a+x@` counts as `a@`). Until confirmation, sale entries, coupon claims and backorders are rejected with `EMAIL_NOT_CONFIRMED`.
+        Takes the token from the `/confirm?token=` link emailed after sign-up or an email change. Returns `LOGIN_REQUIRED` without the access token or the `password` of the account that requested the link. That response has `askForPassword: true` for a new address, which cannot log in yet. Other unconfirmed accounts with the address become guests. If the address only subscribes to the mailing list, the account inherits its consent and groups. Returns `EMAIL_TAKEN` if another account has confirmed the same mailbox (`a+x@` counts as `a@`). Until confirmation, sale entries, coupon claims and backorders are rejected with `EMAIL_NOT_CONFIRMED`.
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 400 `INVALID_LINK`; 403 `LOGIN_REQUIRED`; 409 `EMAIL_TAKEN`.
+        **Problem codes:** 400 `INVALID_LINK`; 401 `BAD_CREDENTIALS`; 403 `ACCOUNT_BLOCKED`, `LOGIN_REQUIRED`; 409 `EMAIL_TAKEN`; 429 `LOGIN_LOCKED`.
       operationId: userConfirmEmail
       requestBody:
         content:
@@ -17432,8 +17541,11 @@ paths:
       - User
       x-problem-codes:
       - 400 INVALID_LINK
+      - 401 BAD_CREDENTIALS
+      - 403 ACCOUNT_BLOCKED
       - 403 LOGIN_REQUIRED
       - 409 EMAIL_TAKEN
+      - 429 LOGIN_LOCKED
   /api/users/directory/entries:
     post:
       description: |-
@@ -18452,12 +18564,12 @@ paths:
   /api/users/search:
     get:
       description: |-
-        Returns up to 20 users whose name or email address contains every word of `q`.
+        Returns up to 20 users whose name, email address or imported company contains every word of `q`. Capitals, accents and punctuation are ignored, and `ue` matches `ü`.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: userSearch
       parameters:
-      - description: The words that the name or email address must contain.
+      - description: "The words that the name, email address or company must contain."
         in: query
         name: q
         required: true
@@ -18682,7 +18794,7 @@ paths:
   /api/users/{id}/guest-email:
     put:
       description: |-
-        Available to the guest, three times, and to `SUPPORT`. The new address applies to all of the guest's orders: their confirmations and invoices are sent again, and their pick-up codes are replaced. An order that the old address's owner has claimed returns to the guest with its delivery address, unless it has shipped. Any address is accepted. Sending the current address changes nothing, so a retry is safe.
+        Available to the guest, three times, and to `SUPPORT`. The new address applies to all of the guest's orders: their confirmations and invoices are sent again, and their pick-up codes are replaced. An order that the old address's owner has claimed returns to the guest with its delivery address, unless it has shipped. A guest who signed up with `marketing` gets a new subscription link. Any address is accepted. Sending the current address changes nothing, so a retry is safe.
 
         **Roles:** `CUSTOMER`, `SUPPORT`, `ADMIN`.
 
@@ -21659,6 +21771,19 @@ components:
           - "null"
           description: "The Liv-ex Wine Identification Number (LWIN), with 7, 11,\
             \ 16 or 18 digits."
+        missingFoodInformation:
+          type: array
+          description: The food information that the law of the shop's country requires
+            and the product lacks.
+          items:
+            type: string
+            enum:
+            - ALLERGENS
+            - ALCOHOL
+            - RESPONSIBLE_BUSINESS
+            - INGREDIENTS
+            - ENERGY
+            - NUTRIENTS
         name:
           type: string
           description: The wine name.
@@ -21849,6 +21974,7 @@ components:
       - ingredientsKo
       - localized
       - lwin
+      - missingFoodInformation
       - name
       - nameKo
       - nonVintage
@@ -22238,6 +22364,13 @@ components:
       type: object
       description: A request to confirm an email address.
       properties:
+        password:
+          type: string
+          format: password
+          description: "The password of the account that requested the link, in place\
+            \ of its login."
+          maxLength: 128
+          minLength: 1
         token:
           type: string
           format: password
@@ -22672,6 +22805,9 @@ components:
           type: integer
           format: int32
           description: The waitlist position; absent if the customer has the coupon.
+        revoked:
+          type: boolean
+          description: Whether staff have revoked the campaign's coupons.
         validUntil:
           type: string
           format: date-time
@@ -22679,6 +22815,7 @@ components:
       required:
       - campaignId
       - name
+      - revoked
       - validUntil
     CustomerGroup:
       type: object
@@ -23052,6 +23189,18 @@ components:
           - CLOSED
       required:
       - status
+    DefaultBuyer:
+      type: object
+      description: The buyer of an order without a billing address.
+      properties:
+        address:
+          $ref: "#/components/schemas/Address"
+          description: The delivery address; absent for a gift or a pick-up.
+        name:
+          type: string
+          description: The customer's name; empty if the account was deleted.
+      required:
+      - name
     DeliveryForm:
       type: object
       description: The delivery settings to save.
@@ -24650,6 +24799,9 @@ components:
       type: object
       description: A customer found by delivery details.
       properties:
+        company:
+          type: string
+          description: "The company that the order is billed to, if any."
         email:
           type: string
           description: The customer's email address.
@@ -24662,10 +24814,11 @@ components:
           description: The customer's name.
         phone:
           type: string
-          description: The phone number of the most recent matching delivery.
+          description: The phone number of that delivery; empty if it has none.
         recipient:
           type: string
-          description: The recipient of the most recent matching delivery.
+          description: The recipient of the most recent matching order; empty for
+            a pick-up.
       required:
       - email
       - id
@@ -24877,6 +25030,10 @@ components:
           - en
           - de
           - fr
+        marketing:
+          type: boolean
+          description: "Whether to email the link that subscribes the address to marketing\
+            \ emails, now and after each correction of the address."
         name:
           type: string
           description: The customer's name.
@@ -29818,6 +29975,10 @@ components:
           type: integer
           format: int64
           description: "The minimum order subtotal, in minor units of the shop's currency."
+        revoked:
+          type: boolean
+          description: "Whether staff have revoked the coupon, which ended its validity\
+            \ period."
         terms:
           $ref: "#/components/schemas/PromoCodeTerms"
           description: What a price quote needs to know about the coupon.
@@ -29842,6 +30003,7 @@ components:
       - code
       - discount
       - minimumSubtotal
+      - revoked
       - terms
       - used
       - validUntil
@@ -32062,6 +32224,19 @@ components:
           - "null"
           description: "The Liv-ex Wine Identification Number (LWIN), with 7, 11,\
             \ 16 or 18 digits."
+        missingFoodInformation:
+          type: array
+          description: The food information that the law of the shop's country requires
+            and the product lacks.
+          items:
+            type: string
+            enum:
+            - ALLERGENS
+            - ALCOHOL
+            - RESPONSIBLE_BUSINESS
+            - INGREDIENTS
+            - ENERGY
+            - NUTRIENTS
         name:
           type: string
           description: The wine name.
@@ -32244,6 +32419,7 @@ components:
       - ingredientsKo
       - localized
       - lwin
+      - missingFoodInformation
       - name
       - nameKo
       - nonVintage
@@ -33176,9 +33352,14 @@ components:
         note:
           type: string
           description: The delivery instructions on that order.
+        own:
+          type: boolean
+          description: "Whether the recipient is the customer. Preselect only such\
+            \ an address, because any other parcel was a gift."
       required:
       - address
       - id
+      - own
     Recipients:
       type: object
       description: The recipients of new order notifications.
@@ -36650,6 +36831,7 @@ components:
           - PAYMENT_TIMED_OUT
           - PAYMENT_AUTHORIZED
           - PAYMENT_CAPTURED
+          - NOTHING_TO_PAY
           - PAYMENT_REFUNDED
           - PAYMENT_CHARGED_BACK
           - REFUND_FAILED

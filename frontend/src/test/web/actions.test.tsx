@@ -1,6 +1,7 @@
 import { render } from "preact";
 import { afterEach, expect, test, vi } from "vitest";
 
+import { Failure } from "../../main/web/common/Failure";
 import { Field } from "../../main/web/common/Field";
 import { LogOutButton } from "../../main/web/common/LogOutButton";
 import { RejectedError, type Problem } from "../../main/web/common/session";
@@ -48,7 +49,7 @@ test("the fields of a dialog are locked while its request is in flight", async (
   await expect.poll(isLocked).toBe(false);
 });
 
-test("a rejected form names its fields by their labels, or else as the API does", async () => {
+test("a rejected form names its fields by their labels, and never by their paths", async () => {
   const page = document.body.appendChild(document.createElement("div"));
   const errors = ["address.phone", "address.phone", "lines"].map((field) => ({ field }));
   const rejection = new RejectedError({ code: "INVALID_REQUEST", errors } as Problem);
@@ -64,7 +65,35 @@ test("a rejected form names its fields by their labels, or else as the API does"
 
   await expect
     .poll(() => page.querySelector("[role=alert] b")?.textContent)
-    .toBe("Not accepted: Phone number, lines");
+    .toBe("Not accepted: Phone number");
+});
+
+test("a checkout names a field of another form, also beside a billing address", async () => {
+  const page = document.body.appendChild(document.createElement("main"));
+  const errors = ["fulfilment.address.postalCode", "method"].map((field) => ({ field }));
+  render(
+    <>
+      <form>
+        <Field name="postalCode" label="Postleitzahl" isInvalid />
+      </form>
+      <form>
+        <Field name="postalCode" label="PLZ der Rechnung" />
+      </form>
+      <fieldset>
+        <legend>Zahlungsart</legend>
+        <input type="radio" name="method" />
+        <input type="radio" name="method" />
+      </fieldset>
+      <section>
+        <Failure of={{ code: "INVALID_REQUEST", errors } as Problem} />
+      </section>
+    </>,
+    page,
+  );
+
+  await expect
+    .poll(() => page.querySelector("[role=alert] b")?.textContent)
+    .toBe("Not accepted: Postleitzahl, Zahlungsart");
 });
 
 test("a user learns that the logout has failed", async () => {

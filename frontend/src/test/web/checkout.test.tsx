@@ -168,7 +168,7 @@ test.each([
   responses.set("/api/fulfilment", { delivery: true, deliveryCost: 3_000, deliveryVaries: true });
   pushedCheckouts.set("order", {
     ...checkout,
-    saved: { fulfilmentType: "DELIVERY", addresses: [{ id: "earlier", address }] },
+    saved: { fulfilmentType: "DELIVERY", addresses: [{ id: "earlier", address, own: true }] },
     addressQuote: { ...place, subtotal, quote: { cost: 7_000, total: 187_000 } },
   });
 
@@ -178,18 +178,17 @@ test.each([
   expect(input(".primary").textContent).toContain(total);
 });
 
-const sentTo = (recipient: string, line1: string) => ({
+const sentTo = (recipient: string, line1: string, own: boolean) => ({
   id: line1,
+  own,
   address: { recipient, line1, country: "KR", postalCode: "63122", phone: "" },
 });
 
 test.each([
-  ["Kim Zoé", "1 Home-ro"],
-  ["ZOE M. KIM", "1 Home-ro"],
-  ["Kim Minsu", ""],
-])("after a gift, an earlier parcel to %s preselects the address '%s'", async (name, line1) => {
-  remember({ id: "kim", name: "Zoé Kim" } as User);
-  const addresses = [sentTo("Lee Jun", "2 Gift-ro"), sentTo(name, "1 Home-ro")];
+  [true, "1 Home-ro"],
+  [false, ""],
+])("after a gift, an earlier address with own = %s preselects '%s'", async (own, line1) => {
+  const addresses = [sentTo("Lee Jun", "2 Gift-ro", false), sentTo("Kim", "1 Home-ro", own)];
   pushedCheckouts.set("order", { ...checkout, saved: { fulfilmentType: "DELIVERY", addresses } });
 
   await showWin();

@@ -59,58 +59,6 @@ test("a wine shows the food facts that were entered, also a zero", async () => {
   );
 });
 
-const SULPHITES = { allergens: "Contains sulphites", abv: 13, responsibleBusiness: "Cave, Lyon" };
-const LABELLED = {
-  ...SULPHITES,
-  ingredients: "Grapes",
-  energyKj: 318,
-  energyKcal: 76,
-  carbohydrate: 1,
-  sugars: 0,
-};
-
-test.each([
-  [
-    "an old wine",
-    2024,
-    { vintage: 2019 },
-    ["allergens", "alcohol content", "responsible business"],
-  ],
-  ["the last exempt vintage", 2024, { vintage: 2023, ...SULPHITES }, []],
-  [
-    "a recent vintage",
-    2024,
-    { vintage: 2024, ...SULPHITES },
-    ["ingredients", "energy in kJ and kcal", "carbohydrate and sugars"],
-  ],
-  [
-    "a non-vintage wine",
-    2024,
-    { nonVintage: true, ...LABELLED, ingredients: null },
-    ["ingredients"],
-  ],
-  [
-    "one unit of energy",
-    2024,
-    { vintage: 2025, ...LABELLED, energyKcal: null },
-    ["energy in kJ and kcal"],
-  ],
-  [
-    "a table without sugars",
-    2024,
-    { vintage: 2025, ...LABELLED, sugars: null },
-    ["carbohydrate and sugars"],
-  ],
-  ["a wine without alcohol", 2024, { vintage: 2025, ...LABELLED, abv: 0 }, []],
-  ["a complete wine", 2024, { vintage: 2025, ...LABELLED }, []],
-  ["a wine outside the EU", 0, { vintage: 2025 }, []],
-])("the missing food information of %s", async (_, from, wine, missing) => {
-  openPage(from ? { ingredientsFromVintage: from } : {});
-  const { missingFoodInformation } = await import("../../main/web/console/stock/FoodNotice");
-
-  expect(missingFoodInformation(wine as Wine)).toEqual(missing);
-});
-
 test.each([
   ["KR", "ko", "광고성 정보 이메일 수신에 동의합니다 (선택)"],
   ["KR", "en", "Email me with news and offers (advertising, optional)"],

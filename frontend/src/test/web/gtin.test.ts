@@ -1,10 +1,11 @@
 import { expect, test } from "vitest";
-import { hasCheckDigit, hasCode } from "../../main/web/console/gtin";
+import { hasCheckDigit, hasCode, winesWith } from "../../main/web/console/gtin";
 
 const wine = { sku: "ALM-20", lwin: null, barcode: "4006381333931" };
 
 test.each([
   "ALM-20",
+  "alm-20",
   "4006381333931",
   "https://example.com/01/04006381333931/10/L42",
   "https://id.example.com/e-label/01/4006381333931?17=301231",
@@ -25,6 +26,13 @@ test.each([
   "10L420104006381333931",
 ])("the scan %j does not", (scan) => {
   expect(hasCode(wine, scan)).toBe(false);
+});
+
+test("of two SKUs that differ in their case, the exact one counts", () => {
+  const other = { ...wine, sku: "alm-20" };
+
+  expect(winesWith("alm-20", [wine, other])).toEqual([other]);
+  expect(winesWith("alm-20", [wine])).toEqual([wine]);
 });
 
 test.each(["96385074", "036000291452", "4006381333931", "14006381333938"])(

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import { delivery as text } from "../messages/later";
-import { countryName, isSameName, placeIn } from "./address";
+import { countryName, placeIn } from "./address";
 import { AddressSearch } from "./AddressSearch";
 import type { Api, Fulfilment } from "./api";
 import { apiPath } from "./apiPath";
@@ -33,11 +33,7 @@ const usableAddresses = (addresses: Api["RecentAddress"][] = [], countries: stri
 export const defaultAddress = (
   addresses: Api["RecentAddress"][] | undefined,
   countries: string[] | undefined,
-  customer = "",
-) =>
-  usableAddresses(addresses, countries).find(({ address }) =>
-    isSameName(address.recipient, customer),
-  );
+) => usableAddresses(addresses, countries).find(({ own }) => own);
 
 type Known = Pick<Fulfilment, "address" | "note">;
 
@@ -104,11 +100,10 @@ export function AddressFields(props: Props) {
   const homeCountry = present?.address?.country;
   const countries = isCountryFixed && homeCountry ? [homeCountry] : (rules?.countries ?? []);
   const imported = owner?.importedAddress
-    ? [{ id: IMPORTED, address: { ...owner.importedAddress, recipient: owner.name } }]
+    ? [{ id: IMPORTED, address: { ...owner.importedAddress, recipient: owner.name }, own: true }]
     : [];
   const earlier = usableAddresses([...(addresses ?? []), ...imported], countries);
-  const chosen =
-    choice ?? (present ? PRESENT : (defaultAddress(earlier, countries, owner?.name)?.id ?? NEW));
+  const chosen = choice ?? (present ? PRESENT : (defaultAddress(earlier, countries)?.id ?? NEW));
   const used = earlier.find((it) => it.id === chosen);
   const removeAddress = async () => {
     if (chosen === IMPORTED) {

@@ -1,5 +1,6 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { fill, messages, type Message } from "../messages";
+import { fieldLabel } from "./fieldLabel";
 import { day, time } from "./format";
 import { ResendLink } from "./ResendLink";
 import { isLoggedIn, type Problem } from "./session";
@@ -46,19 +47,21 @@ export function Failure({
   );
 }
 
-/** Names the rejected fields by their labels in the form, or else as the API does. */
-function InvalidFields({ errors }: { errors: NonNullable<Problem["errors"]> }) {
-  const element = useRef<HTMLElement>(null);
-  const [names, setNames] = useState<string[]>([]);
-  useLayoutEffect(() => {
-    const form = element.current!.closest("form, dialog, section, main");
-    const inputs = [...(form?.querySelectorAll<HTMLInputElement>("input, select, textarea") ?? [])];
-    const labelOf = (field: string) => {
-      const [input, other] = inputs.filter(({ name }) => `.${field}`.endsWith(`.${name}`));
-      // Radio buttons share their name, and so may the fields of two addresses.
-      return other ? undefined : input?.labels?.[0]?.textContent;
-    };
-    setNames([...new Set(errors.map(({ field }) => labelOf(field) || field))]);
-  }, [errors]);
-  return <b ref={element}>{messages.invalidFields({ fields: names.join(", ") })}</b>;
+type FieldErrors = NonNullable<Problem["errors"]>;
+
+/** Returns the ref for an element that reports these errors, and the label of each one's field. */
+export function useFieldLabels<E extends HTMLElement>(errors: FieldErrors) {
+  const element = useRef<E>(null);
+  const [labels, setLabels] = useState<(string | undefined)[]>([]);
+  useLayoutEffect(
+    () => setLabels(errors.map(({ field }) => fieldLabel(field, element.current!))),
+    [errors],
+  );
+  return [element, labels] as const;
+}
+
+function InvalidFields({ errors }: { errors: FieldErrors }) {
+  const [element, labels] = useFieldLabels(errors);
+  const fields = [...new Set(labels)].filter(Boolean).join(", ");
+  return <b ref={element}>{fields && messages.invalidFields({ fields })}</b>;
 }

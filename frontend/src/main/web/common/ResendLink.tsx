@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { messages } from "../messages";
 import { call } from "./session";
 import { useAction } from "./useAction";
-import { AFTER_LINK, user } from "./user";
+import { awaitLink, user } from "./user";
 
 /**
  * Sends the link that confirms the user's email address. A guest gets a login link.
@@ -16,7 +16,8 @@ export function ResendLink({ then = location.pathname }: { then?: string }) {
   const send = () =>
     run(async () => {
       await call("POST", "/api/users/me/confirmations");
-      localStorage.setItem(AFTER_LINK, then);
+      const current = user.get();
+      awaitLink(then, current?.guest ? current.email : undefined);
       setSent(true);
     });
   if (isSent) return <strong role="status">{text.done}</strong>;

@@ -25,21 +25,3 @@ export function placeIn({ line1, line2, town, postalCode, country }: Place) {
     .filter(Boolean)
     .join(", ");
 }
-
-const wordsOf = (name: string): string[] =>
-  name
-    .normalize("NFKD")
-    .replace(/\p{M}/gu, "")
-    .toLowerCase()
-    .match(/[\p{L}\p{N}]+/gu) ?? [];
-
-/**
- * People write their own name in another order, and without accents, spaces or a middle name.
- * order-service's `BuyerRules` compares names alike for invoices.
- */
-export function isSameName(name: string, other: string) {
-  const [fewer = [], more = []] = [name, other].map(wordsOf).sort((a, b) => a.length - b.length);
-  return (
-    fewer.length > 0 && (fewer.every((it) => more.includes(it)) || fewer.join("") === more.join(""))
-  );
-}

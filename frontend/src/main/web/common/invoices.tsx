@@ -1,11 +1,11 @@
 import { invoiceTexts as text } from "../messages/later";
-import { isSameName } from "./address";
 import type { BillingAddress, Invoice, Order } from "./api";
-import { apiPath } from "./apiPath";
+import { apiPath, atVersion } from "./apiPath";
 import { Failure } from "./Failure";
 import { saveFile } from "./saveFile";
 import { call, fetchFile } from "./session";
 import { useAction } from "./useAction";
+import { useLoaded } from "./useLoaded";
 
 const PDF = "application/pdf";
 
@@ -15,10 +15,14 @@ export const signedTotal = ({ kind, total }: Invoice) => (kind === "INVOICE" ? t
 export const saveBillingAddress = ({ id }: Pick<Order, "id">, body: BillingAddress) =>
   call("PUT", apiPath("/api/orders/{id}/billing-address", { id }), { body });
 
-/** The address that an order's invoice has unless a billing address is given. */
-export function defaultBilling({ fulfilment }: Order, name = ""): Partial<BillingAddress> {
-  const address = fulfilment?.address;
-  return { ...(address && isSameName(address.recipient, name) && address), name };
+/** Loads what an order's invoice shows unless a billing address is given. */
+export function useDefaultBilling({ id, fulfilment }: Order, isNeeded: boolean) {
+  const path = apiPath("/api/orders/{id}/default-buyer", { id });
+  const { data, isLoading } = useLoaded(
+    isNeeded ? atVersion(path, JSON.stringify(fulfilment)) : undefined,
+  );
+  const address: Partial<BillingAddress> = { ...data?.address, name: data?.name ?? "" };
+  return { address, isLoading };
 }
 
 /** The name of a document, as a button that saves its PDF. */

@@ -431,6 +431,9 @@ export interface paths {
     "/api/orders/{id}/deadline": {
         put: operations["paymentExtensionMoveDeadline"];
     };
+    "/api/orders/{id}/default-buyer": {
+        get: operations["orderInvoiceDefaultBuyer"];
+    };
     "/api/orders/{id}/delivery": {
         post: operations["fulfilmentDeliver"];
         delete: operations["fulfilmentWithdrawDelivery"];
@@ -584,6 +587,9 @@ export interface paths {
     };
     "/api/products/facets": {
         get: operations["termFacet"];
+    };
+    "/api/products/food-information/missing": {
+        get: operations["productListMissing"];
     };
     "/api/products/imports": {
         post: operations["productFileUpload"];
@@ -1664,6 +1670,7 @@ export interface components {
             ingredientsKo: string | null;
             localized: components["schemas"]["Localized"];
             lwin: string | null;
+            missingFoodInformation: ("ALLERGENS" | "ALCOHOL" | "RESPONSIBLE_BUSINESS" | "INGREDIENTS" | "ENERGY" | "NUTRIENTS")[];
             name: string;
             nameDe?: string | null;
             nameFr?: string | null;
@@ -1784,6 +1791,7 @@ export interface components {
             incomplete: number;
         };
         Confirmation: {
+            password?: string;
             token: string;
         };
         ConfirmedSubscription: {
@@ -1890,6 +1898,7 @@ export interface components {
             name: string;
             orderId?: string;
             position?: number;
+            revoked: boolean;
             validUntil: string;
         };
         CustomerGroup: {
@@ -1976,6 +1985,10 @@ export interface components {
         };
         Decision: {
             status: "OPEN" | "LOST" | "CLOSED";
+        };
+        DefaultBuyer: {
+            address?: components["schemas"]["Address"];
+            name: string;
         };
         DeliveryForm: {
             cost: number;
@@ -2353,6 +2366,7 @@ export interface components {
             total: number;
         };
         FoundCustomer: {
+            company?: string;
             email: string;
             id: string;
             name: string;
@@ -2409,6 +2423,7 @@ export interface components {
         GuestSignUp: {
             email: string;
             locale: "ko" | "en" | "de" | "fr";
+            marketing?: boolean;
             name: string;
             proof?: string;
         };
@@ -3486,6 +3501,7 @@ export interface components {
             code: string;
             discount: components["schemas"]["Discount"];
             minimumSubtotal: number;
+            revoked: boolean;
             terms: components["schemas"]["PromoCodeTerms"];
             used: boolean;
             usedByOrder?: string;
@@ -4014,6 +4030,7 @@ export interface components {
             ingredientsKo: string | null;
             localized: components["schemas"]["Localized"];
             lwin: string | null;
+            missingFoodInformation: ("ALLERGENS" | "ALCOHOL" | "RESPONSIBLE_BUSINESS" | "INGREDIENTS" | "ENERGY" | "NUTRIENTS")[];
             name: string;
             nameDe?: string | null;
             nameFr?: string | null;
@@ -4237,6 +4254,7 @@ export interface components {
             address: components["schemas"]["Address"];
             id: string;
             note?: string;
+            own: boolean;
         };
         Recipients: {
             addresses: string[];
@@ -5009,7 +5027,7 @@ export interface components {
             amount?: number;
             at: string;
             bottles?: number;
-            code: "ORDER_PLACED" | "ORDER_OVERDUE" | "CANCELLATION_REQUESTED" | "SOLD_AT_POS" | "ORDER_CANCELLED" | "ORDER_PARTIALLY_CANCELLED" | "ORDER_IS_REPLACEMENT" | "STOCK_RESERVED" | "BACKORDERED" | "BACKORDER_FILLED" | "STOCK_REJECTED" | "STOCK_RELEASED" | "STOCK_COMMITTED" | "STOCK_LOST" | "COUPON_REDEEMED" | "PROMO_CODE_REJECTED" | "COUPON_RETURNED" | "PAYMENT_REQUESTED" | "PAYMENT_EXTENDED" | "PAYMENT_TIMED_OUT" | "PAYMENT_AUTHORIZED" | "PAYMENT_CAPTURED" | "PAYMENT_REFUNDED" | "PAYMENT_CHARGED_BACK" | "REFUND_FAILED" | "PAY_AT_PICKUP_CHOSEN" | "PAY_BY_TRANSFER_CHOSEN" | "MONEY_RECEIVED" | "MONEY_REPAID" | "MONEY_CORRECTED" | "OFFLINE_PAYMENT_ACCEPTED" | "OFFLINE_PAYMENT_COMPLETED" | "OFFLINE_PAYMENT_REFUNDED" | "ADDRESS_CHANGED" | "ADDRESS_CHANGED_BY_STAFF" | "ADDED_TO_BOX" | "SHIPPED" | "SHIPMENT_CORRECTED" | "SHIPMENT_UNDONE" | "DELIVERED" | "DELIVERY_UNDONE" | "PICKUP_READY" | "PICKUP_EXTENDED" | "PICKUP_WITHDRAWN" | "PICKUP_STORE_RELOCATED" | "COLLECTED" | "WITHDRAWAL_REQUESTED" | "WITHDRAWAL_REJECTED" | "WITHDRAWAL_NOT_REFUNDED" | "WITHDRAWAL_CANCELLED";
+            code: "ORDER_PLACED" | "ORDER_OVERDUE" | "CANCELLATION_REQUESTED" | "SOLD_AT_POS" | "ORDER_CANCELLED" | "ORDER_PARTIALLY_CANCELLED" | "ORDER_IS_REPLACEMENT" | "STOCK_RESERVED" | "BACKORDERED" | "BACKORDER_FILLED" | "STOCK_REJECTED" | "STOCK_RELEASED" | "STOCK_COMMITTED" | "STOCK_LOST" | "COUPON_REDEEMED" | "PROMO_CODE_REJECTED" | "COUPON_RETURNED" | "PAYMENT_REQUESTED" | "PAYMENT_EXTENDED" | "PAYMENT_TIMED_OUT" | "PAYMENT_AUTHORIZED" | "PAYMENT_CAPTURED" | "NOTHING_TO_PAY" | "PAYMENT_REFUNDED" | "PAYMENT_CHARGED_BACK" | "REFUND_FAILED" | "PAY_AT_PICKUP_CHOSEN" | "PAY_BY_TRANSFER_CHOSEN" | "MONEY_RECEIVED" | "MONEY_REPAID" | "MONEY_CORRECTED" | "OFFLINE_PAYMENT_ACCEPTED" | "OFFLINE_PAYMENT_COMPLETED" | "OFFLINE_PAYMENT_REFUNDED" | "ADDRESS_CHANGED" | "ADDRESS_CHANGED_BY_STAFF" | "ADDED_TO_BOX" | "SHIPPED" | "SHIPMENT_CORRECTED" | "SHIPMENT_UNDONE" | "DELIVERED" | "DELIVERY_UNDONE" | "PICKUP_READY" | "PICKUP_EXTENDED" | "PICKUP_WITHDRAWN" | "PICKUP_STORE_RELOCATED" | "COLLECTED" | "WITHDRAWAL_REQUESTED" | "WITHDRAWAL_REJECTED" | "WITHDRAWAL_NOT_REFUNDED" | "WITHDRAWAL_CANCELLED";
             data: {
                 [key: string]: unknown;
             };
@@ -7947,6 +7965,21 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    orderInvoiceDefaultBuyer: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["DefaultBuyer"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     fulfilmentDeliver: {
         parameters: {
             query?: {
@@ -9017,6 +9050,24 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["Choices"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    productListMissing: {
+        parameters: {
+            query?: {
+                type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | "GOODS" | null;
+                vintage?: number | null;
+                nonVintage?: boolean | null;
+                filled?: string[] | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": ("ALLERGENS" | "ALCOHOL" | "RESPONSIBLE_BUSINESS" | "INGREDIENTS" | "ENERGY" | "NUTRIENTS")[];
                 };
             };
             default: components["responses"]["Problem"];

@@ -25,6 +25,8 @@ export type Problem = Omit<Api["Problem"], "errors"> & {
   countedAt?: string;
   /** The address of a login link that has no account yet. */
   email?: string;
+  /** The link confirms a new address, for which the password of its account is enough. */
+  askForPassword?: boolean;
   /** What recording a bank transfer would do, which staff have to accept first. */
   effect?: Api["BankTransferView"]["effect"];
   /** True only if the payment provider has confirmed that nothing was charged. */
@@ -72,6 +74,9 @@ export function problemOf(error: unknown): Problem {
   if (error instanceof UnavailableError) return { status: 0, code: "UNREACHABLE" };
   throw error;
 }
+
+/** Whether a request has failed, which does not mean that there is nothing to find. */
+export const isFault = ({ status }: Problem) => status === 429 || status >= 500;
 
 export const isRejection = (error: unknown, code: string): error is RejectedError =>
   error instanceof RejectedError && error.problem.code === code;

@@ -7,6 +7,8 @@ import { UnavailableError, get, RejectedError, type Problem } from "./session";
 export type Loaded<T> = {
   data: T | undefined;
   problem: Problem | undefined;
+  /** The first response is still awaited. */
+  isLoading: boolean;
   /** The service did not respond. The request is retried. */
   isUnavailable: boolean;
   /** `data` is still the response for an earlier path, such as the previous search. */
@@ -61,7 +63,9 @@ export function useLoaded<P extends PathFor<"GET">>(
   type T = ResponseOf<"GET", P>;
   const latestPollInterval = useRef(pollInterval);
   latestPollInterval.current = pollInterval;
-  const [loaded, setLoaded] = useState<Omit<Loaded<T>, "reload" | "isStale"> & { of: unknown }>({
+  const [loaded, setLoaded] = useState<
+    Omit<Loaded<T>, "reload" | "isStale" | "isLoading"> & { of: unknown }
+  >({
     of: path,
     data: (cache.get(path ?? "") as T | undefined) ?? preloaded(path),
     problem: undefined,
@@ -137,5 +141,6 @@ export function useLoaded<P extends PathFor<"GET">>(
   }, [path]);
 
   const { of, ...state } = loaded;
-  return { ...state, isStale: !!state.data && of !== path, reload };
+  const isLoading = !!path && !(state.data ?? state.problem ?? state.isUnavailable);
+  return { ...state, isLoading, isStale: !!state.data && of !== path, reload };
 }

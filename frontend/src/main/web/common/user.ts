@@ -3,6 +3,7 @@ import { isLanguageChosen, setLanguage } from "./language";
 import { go, inShop, load } from "./router";
 import { call, get, isLoggedIn } from "./session";
 import { createStore } from "./store";
+import { acceptOffer, draftOf, offerDraft, withdrawOffer } from "./storedDraft";
 
 export type User = Api["Profile"];
 export type Role = Api["Profile"]["role"];
@@ -34,6 +35,16 @@ export function logInFirst(then = location.pathname + location.search) {
 /** The page that a login link opens. It stays in the browser, so that no input gets into an email. */
 export const AFTER_LINK = "after-login-link";
 
+/**
+ * Prepares for an emailed link, which opens in a new tab.
+ *
+ * @param loginOf the address that the link logs in, unless it only confirms one
+ */
+export function awaitLink(then: string | null, loginOf: string | undefined) {
+  localStorage.setItem(AFTER_LINK, then ?? "");
+  if (loginOf) offerDraft(loginOf, draftOf(user.get()?.id));
+}
+
 /** The path of the age check, which then returns to this page. */
 export const adultCheck = () =>
   `/adult-check?${new URLSearchParams({ then: location.pathname + location.search })}`;
@@ -42,6 +53,7 @@ export const adultCheck = () =>
 export async function enter(then: string | null) {
   const user = await get("/api/users/me");
   remember(user);
+  acceptOffer(user.email);
   if (!user.localeIsDefault && !isLanguageChosen()) setLanguage(user.locale);
   load(inShop(then));
 }
@@ -51,5 +63,6 @@ export async function logOut(then: string) {
   remember(undefined);
   // The tab may hold a checkout draft with an address.
   sessionStorage.clear();
+  withdrawOffer();
   load(then);
 }

@@ -1,7 +1,10 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { Failure } from "../common/Failure";
 import { Field } from "../common/Field";
 import { Page } from "../common/Page";
+import { isFault, type Problem } from "../common/session";
+import { messages } from "../messages";
 import { Outcome } from "./Outcome";
 import { text } from "./text";
 
@@ -31,6 +34,22 @@ export const Board = ({ title, aside, action, children }: Props) => (
     </div>
   </Page>
 );
+
+/** Stands in for a page whose subject does not exist, or could not be loaded. */
+export const NotLoaded = ({
+  problem,
+  title = text.notFound,
+}: {
+  problem: Problem | undefined;
+  title?: string;
+}) =>
+  problem && isFault(problem) ? (
+    <Board title={messages.notLoaded}>
+      <Failure of={problem} />
+    </Board>
+  ) : (
+    <Board title={title} />
+  );
 
 /**
  * A table that scrolls sideways if it is wider than its section. A phone shows the cells of each

@@ -102,6 +102,7 @@ const Close = ({ campaign, update }: ActionProps) => (
       <input type="checkbox" name="revoke" />
       <span>{text.revoke({ given: campaign.quantity - campaign.remaining })}</span>
     </label>
+    <p class="soft">{text.ownersEmailed}</p>
     <Reason />
   </ConfirmButton>
 );

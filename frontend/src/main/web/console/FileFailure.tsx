@@ -1,6 +1,7 @@
 import { useEffect, useRef } from "preact/hooks";
-import { Failure } from "../common/Failure";
+import { Failure, useFieldLabels } from "../common/Failure";
 import type { Problem } from "../common/session";
+import { IMPORT_LABELS } from "./stock/fieldLabels";
 import { text } from "./text";
 
 /** The limit of the API, `BodyLimitFilter.FILE_BYTES_MAX`. */
@@ -24,18 +25,25 @@ export function FileFailure({ of: problem }: { of: Problem | undefined }) {
   return (
     <>
       <Failure of={problem && { ...problem, errors: [] }} />
-      {problem?.errors && (
-        <ul lang="en">
-          {problem.errors.map(({ row, field, message }) => (
-            <li>
-              {row && `${row}, `}
-              {field}
-              {text.colon} {message}
-            </li>
-          ))}
-        </ul>
-      )}
+      {problem?.errors && <Errors of={problem.errors} />}
     </>
+  );
+}
+
+function Errors({ of: errors }: { of: NonNullable<Problem["errors"]> }) {
+  const [list, labels] = useFieldLabels<HTMLUListElement>(errors);
+  return (
+    <ul ref={list}>
+      {errors.map(({ row, field, message }, index) => {
+        const label = labels[index] ?? IMPORT_LABELS[field.split(".").at(-1)!];
+        return (
+          <li>
+            {label && `${label}${text.colon} `}
+            <span lang="en">{message}</span> {!!row && text.files.inRow({ row })}
+          </li>
+        );
+      })}
+    </ul>
   );
 }
 

@@ -164,7 +164,7 @@ export function Rows<P extends ListPath>(props: Props<P, RowOf<P>>) {
       {isUnavailable ? (
         <p role="status">{text.serviceUnavailable}</p>
       ) : (
-        data && rows.length === 0 && <p class="soft">{none}</p>
+        data?.content.length === 0 && !isStale && rows.length === 0 && <p class="soft">{none}</p>
       )}
       {isPaged && data && data.page.totalPages > 1 && (
         <Pagination number={page} pages={data.page.totalPages} />

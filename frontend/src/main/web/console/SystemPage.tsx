@@ -78,7 +78,8 @@ export const verdictOn = (issues: string[]) =>
 export function SystemPage() {
   const { sagas, letters, audit, alerts, open, broken, silent, isLoaded, issues } = useSystem();
   const payments = usePaymentIssues();
-  const verdict = isLoaded ? verdictOn([...issues, ...payments]) : text.checking;
+  const isKnown = isLoaded && !payments.sources.some((it) => it.isLoading);
+  const verdict = isKnown ? verdictOn([...issues, ...payments.issues]) : text.checking;
 
   return (
     <Page title={verdict}>
@@ -86,7 +87,7 @@ export function SystemPage() {
         <header>
           <h1>{verdict}</h1>
           <p class="soft">{text.updatesItself}</p>
-          <PaymentsLink issues={payments} />
+          <PaymentsLink issues={payments.issues} />
           {silent.size > 0 && <Runbook section="service-down" />}
         </header>
         <Alerts status={alerts.data} />
@@ -107,7 +108,9 @@ export function SystemPage() {
         <Section
           title={text.inProgress}
           span={4}
-          aside={<span>{number(open.reduce((sum, group) => sum + group.sagas, 0))}</span>}
+          aside={
+            sagas.data && <span>{number(open.reduce((sum, group) => sum + group.sagas, 0))}</span>
+          }
         >
           <InProgress open={open} />
         </Section>
@@ -116,12 +119,14 @@ export function SystemPage() {
           title={text.alwaysHolds}
           span={4}
           aside={
-            <a class={broken ? "badge danger" : "badge success"} href="/console/audit">
-              {text.holding({
-                holding: (audit.data?.checks.length ?? 0) - broken,
-                all: audit.data?.checks.length ?? 0,
-              })}
-            </a>
+            audit.data && (
+              <a class={broken ? "badge danger" : "badge success"} href="/console/audit">
+                {text.holding({
+                  holding: audit.data.checks.length - broken,
+                  all: audit.data.checks.length,
+                })}
+              </a>
+            )
           }
         >
           <ul class="checklist">

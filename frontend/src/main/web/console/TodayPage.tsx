@@ -1,4 +1,4 @@
-import type { Sale, Api } from "../common/api";
+import type { Sale, Api, PageOf } from "../common/api";
 import { apiPath } from "../common/apiPath";
 import { now } from "../common/clock";
 import { deadline, longDay, money, number } from "../common/format";
@@ -10,6 +10,7 @@ import { Board } from "./Board";
 import { Figure } from "./Fact";
 import { useMoneyTasks, usePaymentIssues } from "./order/PaymentsPage";
 import { useInvoiceTasks } from "./invoice/InvoicesPage";
+import { OnceLoaded } from "./OnceLoaded";
 import paths from "./paths.json";
 import { SaleState } from "./release/SaleState";
 import { sumOf } from "./release/sumOf";
@@ -26,7 +27,7 @@ const words = text.today;
 /** The first page: what was sold, and what staff have to do. */
 export function TodayPage() {
   const today = useLoaded("/api/today", every(10_000));
-  const sales = useLoaded(CURRENT_SALES, every(10_000)).data?.content;
+  const sales = useLoaded(CURRENT_SALES, every(10_000));
   return (
     <Board
       title={text.areas.overview}
@@ -43,7 +44,7 @@ export function TodayPage() {
       <Sales today={today.data} />
       <ToPack orders={today.data?.inShop} />
       <ToDecide sales={sales} />
-      <NextSales sales={sales} />
+      <NextSales sales={sales.data?.content} />
       {may("stock") && <LowStock />}
     </Board>
   );
@@ -117,7 +118,7 @@ const ToPack = ({ orders }: { orders: Today["inShop"] | undefined }) => (
 );
 
 /** Lists what is waiting for a decision by staff, limited to what this user's role can decide. */
-function ToDecide({ sales }: { sales: Sale[] | undefined }) {
+function ToDecide({ sales }: { sales: Loaded<PageOf<Sale>> }) {
   const pollInterval = every(15_000);
   const withdrawals = useLoaded(
     apiPath("/api/returns", { dispatched: true, size: 1 }),
@@ -150,7 +151,9 @@ function ToDecide({ sales }: { sales: Sale[] | undefined }) {
   const settings = useLoaded(may("orderSettings") ? "/api/settings" : undefined);
   const payments = usePaymentIssues();
 
-  const items = [...useMoneyTasks(), ...useInvoiceTasks()];
+  const areas = [useMoneyTasks(), useInvoiceTasks()];
+
+  const items = areas.flatMap(({ links }) => links);
   const count = (
     { data }: Loaded<{ page: Api["Page"] }>,
     href: string,
@@ -158,7 +161,7 @@ function ToDecide({ sales }: { sales: Sale[] | undefined }) {
   ) => {
     if (data?.page.totalElements) items.push([href, label({ count: data.page.totalElements })]);
   };
-  if (payments.length > 0) items.push([paths.payments, payments.join(", ")]);
+  if (payments.issues.length > 0) items.push([paths.payments, payments.issues.join(", ")]);
   count(differences, paths.audit, words.differences);
   count(statements, paths.withdrawals, text.withdrawalStatements.count);
   count(withdrawals, paths.withdrawals, words.withdrawals);
@@ -166,7 +169,7 @@ function ToDecide({ sales }: { sales: Sale[] | undefined }) {
   if (shortages.data?.length) {
     items.push([paths.pos, text.pos.winesShort({ count: shortages.data.length })]);
   }
-  for (const sale of may("sales") ? (sales ?? []) : []) {
+  for (const sale of may("sales") ? (sales.data?.content ?? []) : []) {
     const { id, name, status, ballot } = sale;
     const href = `${paths.sales}/${id}`;
     if (status === "PAUSED") items.push([href, words.paused({ name })]);
@@ -195,7 +198,10 @@ function ToDecide({ sales }: { sales: Sale[] | undefined }) {
   if (settings.data?.settings.paymentMethods.accountSuspended)
     items.push([paths.orderSettings, words.accountSuspended]);
 
-  const isUnavailable = [
+  const sources = [
+    ...[...areas, payments].flatMap((it) => it.sources),
+    sales,
+    settings,
     withdrawals,
     withdrawalsInShop,
     statements,
@@ -204,7 +210,7 @@ function ToDecide({ sales }: { sales: Sale[] | undefined }) {
     emails,
     allocations,
     webhooks,
-  ].some((it) => it.isUnavailable);
+  ];
   // A link keeps its target and its focus while other tasks appear and its own count changes.
   const keyOf = (href: string, index: number) =>
     `${href} ${items.slice(0, index).filter(([earlier]) => earlier === href).length}`;
@@ -217,11 +223,9 @@ function ToDecide({ sales }: { sales: Sale[] | undefined }) {
           </li>
         ))}
       </ul>
-      {isUnavailable ? (
-        <p role="status">{text.serviceUnavailable}</p>
-      ) : (
-        withdrawals.data && items.length === 0 && <p class="soft">{words.nothingToDecide}</p>
-      )}
+      <OnceLoaded all={sources}>
+        {items.length === 0 && <p class="soft">{words.nothingToDecide}</p>}
+      </OnceLoaded>
     </Section>
   );
 }

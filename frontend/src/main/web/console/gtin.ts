@@ -15,11 +15,22 @@ function barcodeIn(scan: string) {
   return MARKED.map((form) => form.exec(code)?.[1]).find(Boolean) ?? code;
 }
 
-/** A scanner sends the same barcode with 12, 13 or 14 digits, which differ in their leading zeros. */
+/**
+ * A scanner sends the same barcode with 12, 13 or 14 digits, which differ in their leading zeros.
+ * Staff type a SKU in either case.
+ */
 export const hasCode = (
   { sku, lwin, barcode }: Pick<Wine, "sku" | "lwin" | "barcode">,
   scan: string,
-) => [sku, lwin].includes(scan) || barcode?.padStart(14, "0") === barcodeIn(scan).padStart(14, "0");
+) =>
+  [sku?.toLowerCase(), lwin].includes(scan.toLowerCase()) ||
+  barcode?.padStart(14, "0") === barcodeIn(scan).padStart(14, "0");
+
+/** Two SKUs may differ only in their case, so the exact one goes first. */
+export function winesWith<W extends Parameters<typeof hasCode>[0]>(scan: string, wines: W[]) {
+  const exact = wines.filter(({ sku }) => sku === scan);
+  return exact.length > 0 ? exact : wines.filter((wine) => hasCode(wine, scan));
+}
 
 /** From the right, the digits of a GTIN weigh 1 and 3 in turn, and their sum ends in 0. */
 const addsUp = (digits: string) =>

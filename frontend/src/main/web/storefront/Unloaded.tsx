@@ -2,7 +2,7 @@ import { useEffect } from "preact/hooks";
 import { messages } from "../messages";
 import { Page } from "../common/Page";
 import { go } from "../common/router";
-import { outage } from "../common/session";
+import { isFault, outage, type Problem } from "../common/session";
 import type { Loaded } from "../common/useLoaded";
 import { logInFirst, adultCheck } from "../common/user";
 import { NotFoundPage } from "./NotFoundPage";
@@ -17,10 +17,18 @@ export function Unloaded({ loaded }: { loaded: Loaded<unknown> }) {
     if (isForAdults) go(adultCheck(), "replace");
   }, [isForUsers, isForAdults]);
 
+  if (loaded.problem && isFault(loaded.problem)) return <FaultPage of={loaded.problem} />;
   if (loaded.problem && !isForUsers && !isForAdults) return <NotFoundPage />;
   if (isUnavailable) return <UnavailablePage />;
   return <main id="main" class="page" aria-busy="true" />;
 }
+
+const FaultPage = ({ of: { code } }: { of: Problem }) => (
+  <Page title={messages.notLoaded} class="message">
+    <h1>{messages.notLoaded}</h1>
+    <p>{messages.problem({ code })}</p>
+  </Page>
+);
 
 function UnavailablePage() {
   const text = messages.unavailable;

@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import type { BillingAddress, Fulfilment, PaymentMethod } from "../common/api";
+import { DRAFT, draftOf, updateOffer, withdrawOffer } from "../common/storedDraft";
 import { user } from "../common/user";
 
 /** What the customer has entered in a checkout. It never contains a password. */
@@ -17,18 +18,18 @@ type Draft = Partial<{
   isAdult: boolean;
 }>;
 
-const KEY = "checkout-draft";
+const read = (): Draft => draftOf(user.get()?.id);
 
-/** A visitor's draft survives a login, but a user's draft is shown to no one else. */
-function read(): Draft {
-  const { owner, ...draft } = JSON.parse(sessionStorage.getItem(KEY) ?? "{}");
-  return !owner || owner === user.get()?.id ? draft : {};
+function save<Part extends keyof Draft>(part: Part, value: Draft[Part]) {
+  const draft = { ...read(), [part]: value };
+  sessionStorage.setItem(DRAFT, JSON.stringify({ ...draft, owner: user.get()?.id }));
+  updateOffer(draft);
 }
 
-const save = <Part extends keyof Draft>(part: Part, value: Draft[Part]) =>
-  sessionStorage.setItem(KEY, JSON.stringify({ ...read(), [part]: value, owner: user.get()?.id }));
-
-export const discardDraft = () => sessionStorage.removeItem(KEY);
+export function discardDraft() {
+  sessionStorage.removeItem(DRAFT);
+  withdrawOffer();
+}
 
 /** State that survives a reload or a visit to another page in this tab. */
 export function useDraft<Part extends keyof Draft>(part: Part) {

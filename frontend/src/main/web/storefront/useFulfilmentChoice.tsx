@@ -68,11 +68,7 @@ export function useFulfilmentChoice(
     onChange: () => choose(value),
   });
   const store = stores?.find(({ id }) => id === place);
-  const lastAddress = defaultAddress(
-    saved?.addresses,
-    start?.addressRules?.countries,
-    user.get()?.name,
-  );
+  const lastAddress = defaultAddress(saved?.addresses, start?.addressRules?.countries);
   const isKnown = !entered && !!place && place === last && !!(store ?? lastAddress);
   const summary =
     isKnown &&

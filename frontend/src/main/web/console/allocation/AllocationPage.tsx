@@ -11,7 +11,7 @@ import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import type { Allocation, AllocationItem, ListedShare } from "../api";
-import { Board } from "../Board";
+import { Board, NotLoaded } from "../Board";
 import { DeleteButton } from "../DeleteButton";
 import { download } from "../download";
 import { Figure } from "../Fact";
@@ -69,7 +69,7 @@ export function AllocationPage({ id }: { id: string }) {
   const { problem, run } = useAction();
   const it = loaded.data;
   const [item, choose] = useChosenItem(it ? itemsOf(it) : []);
-  if (loaded.problem) return <Board title={text.notFound} />;
+  if (loaded.problem) return <NotLoaded problem={loaded.problem} />;
   if (!it) return <main id="main" class="page" aria-busy="true" />;
 
   const words = text.allocation;

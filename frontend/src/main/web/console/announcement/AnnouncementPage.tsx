@@ -3,7 +3,7 @@ import { apiPath } from "../../common/apiPath";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import type { Announcement } from "../api";
-import { Board } from "../Board";
+import { Board, NotLoaded } from "../Board";
 import { DeleteButton } from "../DeleteButton";
 import paths from "../paths.json";
 import { Section } from "../Section";
@@ -22,7 +22,7 @@ export function AnnouncementPage({ id }: { id: string }) {
   const { data: it, problem, reload } = useLoaded(path, pollInterval);
   const [isEdited, setEdited] = useState(false);
   const [saves, setSaves] = useState(0);
-  if (problem) return <Board title={text.notFound} />;
+  if (problem) return <NotLoaded problem={problem} />;
   if (!it) return <main id="main" class="page" aria-busy="true" />;
   const words = text.announcement;
   const isDraft = it.status === "DRAFT";

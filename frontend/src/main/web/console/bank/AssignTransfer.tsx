@@ -11,6 +11,7 @@ import { shortId } from "../order/OrdersPage";
 import { OrderState } from "../order/OrderState";
 import { text } from "../text";
 import { amountOf, effectText, payerOf, type Effect, type Transfer } from "./transfer";
+import { OnceLoaded } from "../OnceLoaded";
 
 const words = text.bank;
 
@@ -81,8 +82,8 @@ function OrderChoice({ amount, chosen, onChoose }: ChoiceProps) {
   const q = input.trim();
   const isEmail = q.includes("@");
   const isComplete = /@.+\..{2}/.test(q) || (!isEmail && q.replaceAll(" ", "").length >= 8);
-  const users = useLoaded(isEmail && isComplete ? apiPath("/api/users", { email: q }) : "").data;
-  const customer = users?.find(({ email }) => email.toLowerCase() === q.toLowerCase());
+  const users = useLoaded(isEmail && isComplete ? apiPath("/api/users", { email: q }) : "");
+  const customer = users.data?.find(({ email }) => email.toLowerCase() === q.toLowerCase());
   const search = isEmail ? customer?.id : isComplete ? q : undefined;
   const found = useLoaded(
     search &&
@@ -100,6 +101,7 @@ function OrderChoice({ amount, chosen, onChoose }: ChoiceProps) {
   const fitting = q
     ? search && !found.isStale && found.data?.content.filter((it) => it.offlinePayment)
     : awaited.data?.content.filter((it) => it.offlinePayment?.missing === amount);
+  const sources = search ? [found] : isEmail && isComplete ? [users] : q ? [] : [awaited];
   const orders = (fitting || []).slice(0, CHOICES_MAX);
   return (
     <>
@@ -134,7 +136,11 @@ function OrderChoice({ amount, chosen, onChoose }: ChoiceProps) {
             </span>
           </label>
         ))}
-        {orders.length === 0 && <p class="soft">{text.noOrders}</p>}
+        {orders.length === 0 && (
+          <OnceLoaded all={sources}>
+            <p class="soft">{text.noOrders}</p>
+          </OnceLoaded>
+        )}
       </fieldset>
     </>
   );

@@ -6,7 +6,7 @@ import { day, deadline, longDay, ordinal, time } from "../../common/format";
 import { OrderTotal } from "../../common/OrderTotal";
 import { useLoaded } from "../../common/useLoaded";
 import type { Participation } from "../api";
-import { Board } from "../Board";
+import { Board, NotLoaded } from "../Board";
 import { emailColumns } from "../EmailsPage";
 import { OrderLink, itemTextsOf } from "../order/OrdersPage";
 import { Rows } from "../Rows";
@@ -19,6 +19,7 @@ import { FormerContact } from "./FormerContact";
 import { PhoneOrder } from "./PhoneOrder";
 import { badgeOf, stepsOf, storyOf, verdictOf } from "./story";
 import { UnpaidLimit } from "./UnpaidLimit";
+import { isFault } from "../../common/session";
 
 const POLL_MILLIS = 5_000;
 const words = text.customers;
@@ -33,6 +34,7 @@ export function CustomerPage({ id }: { id: string }) {
   } = useLoaded(apiPath("/api/users/{id}", { id }), () => POLL_MILLIS);
   const record = useRecord(user?.id);
   if (!user && !problem && !isUnavailable) return <main id="main" class="page" aria-busy="true" />;
+  if (problem && isFault(problem)) return <NotLoaded problem={problem} />;
   const isUnconfirmed = user && !user.emailConfirmed && !user.unclaimed && !user.guest;
   return (
     <Board
@@ -195,7 +197,7 @@ function Coupons({ of }: { of: string }) {
   return (
     <Section title={text.areas.coupons} span={4}>
       <ul class="stories">
-        {data?.map(({ name, validUntil, position, orderId }) => (
+        {data?.map(({ name, validUntil, position, orderId, revoked }) => (
           <li>
             <h3>{name}</h3>
             <p>
@@ -203,6 +205,8 @@ function Coupons({ of }: { of: string }) {
                 <>
                   {words.couponUsed} <OrderLink id={orderId} />
                 </>
+              ) : revoked ? (
+                words.couponRevoked({ day: day(validUntil) })
               ) : Date.parse(validUntil) < now() ? (
                 words.couponEnded({ day: day(validUntil) })
               ) : position ? (

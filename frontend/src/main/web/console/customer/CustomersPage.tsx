@@ -1,3 +1,4 @@
+import type { Api } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { OrderTotal } from "../../common/OrderTotal";
@@ -64,7 +65,7 @@ function Found({ q }: { q: string }) {
   const searches = mayBeOrder ? [accounts, recipients, orders] : [accounts, recipients];
   const problem = searches.find((it) => it.problem)?.problem;
   const lists = [accounts, recipients];
-  const found = new Map<string, Partial<FoundCustomer>>(
+  const found = new Map<string, Partial<FoundCustomer & Api["Profile"]>>(
     [...(accounts.data ?? []), ...(recipients.data ?? [])].map((it) => [it.id, it]),
   );
   const hasOrders = !!orders.data?.content.length;
@@ -84,15 +85,20 @@ function Found({ q }: { q: string }) {
             <Table label={words.found}>
               <Head titles={[text.name, text.address, words.delivery]} />
               <tbody>
-                {[...found].map(([id, { name, email, recipient, phone }]) => (
-                  <tr key={id}>
-                    <td>
-                      <a href={`/console/customers/${id}`}>{name}</a>
-                    </td>
-                    <td>{email}</td>
-                    <td>{[recipient, phone].filter(Boolean).join(", ")}</td>
-                  </tr>
-                ))}
+                {[...found].map(
+                  ([id, { name, email, importedAddress, company, recipient, phone }]) => (
+                    <tr key={id}>
+                      <td>
+                        <a href={`/console/customers/${id}`}>{name}</a>
+                      </td>
+                      <td>{email}</td>
+                      <td>
+                        {[company, recipient, phone].filter(Boolean).join(", ") ||
+                          importedAddress?.line2}
+                      </td>
+                    </tr>
+                  ),
+                )}
               </tbody>
             </Table>
           )}

@@ -16,15 +16,16 @@ import { may } from "../staff";
 import { text } from "../text";
 import { thisMinute } from "../timeInput";
 import { INVOICE_COLUMNS } from "./columns";
+import type { Tasks } from "../tasks";
 
 const words = text.invoices;
 
 const useStatus = () =>
-  useLoaded(may("invoices") ? "/api/invoices/status" : undefined, () => 15_000).data;
+  useLoaded(may("invoices") ? "/api/invoices/status" : undefined, () => 15_000);
 
 /** All invoices and credit notes, what went wrong with them, and the download of a month. */
 export function InvoicesPage() {
-  const status = useStatus();
+  const status = useStatus().data;
   return (
     <Board title={text.areas.invoices}>
       {status && !status.enabled && (
@@ -56,15 +57,15 @@ export function InvoicesPage() {
 }
 
 /** Lists what staff have to look at, as links. */
-export function useInvoiceTasks(): [href: string, label: string][] {
-  const { failing = 0, withMissingLetters = [], dataLoss } = useStatus() ?? {};
-  return [
+export function useInvoiceTasks(): Tasks {
+  const status = useStatus();
+  const { failing = 0, withMissingLetters = [], dataLoss } = status.data ?? {};
+  const labels = [
     failing > 0 && words.tasks.failing({ count: failing }),
     withMissingLetters.length > 0 && words.tasks.letters({ count: withMissingLetters.length }),
     !!dataLoss && words.lost,
-  ]
-    .filter((label) => label !== false)
-    .map((label) => [paths.invoices, label]);
+  ].filter((label) => label !== false);
+  return { links: labels.map((label) => [paths.invoices, label]), sources: [status] };
 }
 
 const DataLoss = ({ of: { from, until, lastNumber } }: { of: Api["LostInvoices"] }) => (

@@ -2,7 +2,7 @@ import { invoiceTexts } from "../../messages/later";
 import type { BillingAddress, Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { BillingFields, billingLine } from "../../common/BillingFields";
-import { defaultBilling, saveBillingAddress } from "../../common/invoices";
+import { saveBillingAddress, useDefaultBilling } from "../../common/invoices";
 import { useLoaded } from "../../common/useLoaded";
 import { Action } from "../Action";
 import { Table } from "../Board";
@@ -18,8 +18,7 @@ export function OrderInvoices({ order }: { order: Order }) {
     apiPath("/api/orders/{id}/invoices", { id: order.id }),
     ({ pending }) => (pending ? 2_000 : 10_000),
   );
-  const id = data?.addressChangeable ? order.customerId : undefined;
-  const customer = useLoaded(id && apiPath("/api/users/{id}", { id })).data;
+  const byDefault = useDefaultBilling(order, !!data?.addressChangeable && !data.billingAddress);
   if (!data) return null;
   const { invoices, pending, billingAddress, addressChangeable } = data;
   if (invoices.length === 0 && !pending && !addressChangeable) return null;
@@ -39,8 +38,8 @@ export function OrderInvoices({ order }: { order: Order }) {
           >
             {invoices.length > 0 && <p>{words.reissue}</p>}
             <BillingFields
-              key={JSON.stringify(billingAddress ?? customer?.name)}
-              start={billingAddress ?? defaultBilling(order, customer?.name)}
+              key={JSON.stringify(billingAddress ?? byDefault.address)}
+              start={billingAddress ?? byDefault.address}
             />
           </Action>
         )

@@ -7,7 +7,7 @@ import { Parcels } from "../../common/Parcels";
 import { useLoaded } from "../../common/useLoaded";
 import { withElement } from "../../common/withElement";
 import type { Saga } from "../api";
-import { Board } from "../Board";
+import { Board, NotLoaded } from "../Board";
 import { FormerContact } from "../customer/FormerContact";
 import { Fact } from "../Fact";
 import { OrderInvoices } from "../invoice/OrderInvoices";
@@ -72,7 +72,7 @@ export function OrderPage({ id }: { id: string }) {
     loadedWithdrawals.data?.statements?.filter(({ status }) => status === "OPEN").length ?? 0;
   const it = saga.data;
   if (saga.problem || order.problem) {
-    return <Board title={text.noSuchOrder} />;
+    return <NotLoaded problem={order.problem ?? saga.problem} title={text.noSuchOrder} />;
   }
   if (!order.data || (may("sagas") && !it)) {
     return <main id="main" class="page" aria-busy="true" />;

@@ -14,6 +14,7 @@ import { OfflinePaymentRows } from "./OfflinePaymentRows";
 import { column } from "./moneyColumns";
 import { OrderLink } from "./OrdersPage";
 import { RefundActions, RefundBadge } from "./Refunds";
+import type { Tasks } from "../tasks";
 
 const unlessReadOnly = <Row,>(actions: Column<Row>) => (onlyReads() ? [] : [actions]);
 
@@ -111,36 +112,42 @@ function DuplicatePayments() {
   );
 }
 
-const useCount = (path: ListPath) =>
-  useLoaded(may("payments") ? path : undefined, () => 15_000).data?.page.totalElements ?? 0;
+const useList = (path: ListPath) => useLoaded(may("payments") ? path : undefined, () => 15_000);
+
+const countOf = ({ data }: ReturnType<typeof useList>) => data?.page.totalElements ?? 0;
 
 /** Lists the money that staff have to return or to look out for, as links. */
-export function useMoneyTasks(): [href: string, label: string][] {
+export function useMoneyTasks(): Tasks {
   const words = text.offline.tasks;
-  const refunds = useCount(apiPath("/api/payments/refunds", { state: "DUE", size: 1 }));
-  const surplus = useCount(apiPath("/api/offline-payments", { state: "SURPLUS", size: 1 }));
-  const missing = useCount(apiPath("/api/offline-payments", { state: "MISSING", size: 1 }));
-  const transfers = useCount(
+  const refunds = useList(apiPath("/api/payments/refunds", { state: "DUE", size: 1 }));
+  const surplus = useList(apiPath("/api/offline-payments", { state: "SURPLUS", size: 1 }));
+  const missing = useList(apiPath("/api/offline-payments", { state: "MISSING", size: 1 }));
+  const transfers = useList(
     apiPath("/api/offline-payments", { state: "AWAITED", method: "TRANSFER", size: 1 }),
   );
-  const uploaded = useCount(apiPath("/api/bank-transfers", { state: "OPEN", size: 1 }));
-  return [
-    { count: refunds, href: paths.payments, label: words.refunds },
-    { count: surplus, href: paths.payments, label: words.surplus },
-    { count: missing, href: paths.payments, label: words.missing },
-    { count: transfers, href: paths.transfers, label: words.transfers },
-    { count: uploaded, href: paths.bankStatements, label: words.uploaded },
-  ]
-    .filter(({ count }) => count > 0)
-    .map(({ count, href, label }) => [href, label({ count })]);
+  const uploaded = useList(apiPath("/api/bank-transfers", { state: "OPEN", size: 1 }));
+  const kinds = [
+    { list: refunds, href: paths.payments, label: words.refunds },
+    { list: surplus, href: paths.payments, label: words.surplus },
+    { list: missing, href: paths.payments, label: words.missing },
+    { list: transfers, href: paths.transfers, label: words.transfers },
+    { list: uploaded, href: paths.bankStatements, label: words.uploaded },
+  ];
+  return {
+    links: kinds
+      .filter(({ list }) => countOf(list) > 0)
+      .map(({ list, href, label }) => [href, label({ count: countOf(list) })]),
+    sources: kinds.map(({ list }) => list),
+  };
 }
 
 /** Describes the payment problems that staff have to decide on. */
-export function usePaymentIssues(): string[] {
-  const disputes = useCount(apiPath("/api/payments/disputes", { size: 1 }));
-  const refunds = useCount(apiPath("/api/payments/refunds", { state: "FAILED", size: 1 }));
-  return [
-    disputes > 0 && text.disputed({ count: disputes }),
-    refunds > 0 && text.refundsFailed({ count: refunds }),
+export function usePaymentIssues() {
+  const disputes = useList(apiPath("/api/payments/disputes", { size: 1 }));
+  const refunds = useList(apiPath("/api/payments/refunds", { state: "FAILED", size: 1 }));
+  const issues = [
+    countOf(disputes) > 0 && text.disputed({ count: countOf(disputes) }),
+    countOf(refunds) > 0 && text.refundsFailed({ count: countOf(refunds) }),
   ].filter((fault) => fault !== false);
+  return { issues, sources: [disputes, refunds] };
 }

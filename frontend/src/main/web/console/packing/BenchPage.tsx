@@ -12,8 +12,8 @@ import { get } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { orderedTitleOf } from "../../common/wineTexts";
-import { Board } from "../Board";
-import { hasCode } from "../gtin";
+import { Board, NotLoaded } from "../Board";
+import { winesWith } from "../gtin";
 import { CarrierField } from "../order/CarrierField";
 import { shortId, winesOf } from "../order/OrdersPage";
 import paths from "../paths.json";
@@ -44,7 +44,7 @@ export function BenchPage({ id }: { id: string }) {
   ).data;
   const stores = useLoaded(apiPath("/api/stores", { all: true })).data;
   const action = useAction();
-  if (problem) return <Board title={text.noSuchOrder} />;
+  if (problem) return <NotLoaded problem={problem} title={text.noSuchOrder} />;
   if (!order || !box) return <main id="main" class="page" aria-busy="true" />;
 
   /**
@@ -99,9 +99,8 @@ function Packing({ order, post, isBusy }: Props) {
   }, [isComplete]);
 
   const count = (code: string) => {
-    const lines = order.lines.filter(({ productId }) =>
-      wines.some((wine) => wine.id === productId && hasCode(wine, code)),
-    );
+    const scanned = winesWith(code, wines);
+    const lines = order.lines.filter(({ productId }) => scanned.some(({ id }) => id === productId));
     // Vintages may share a barcode, so the scan counts for the first one that is not complete.
     const line = lines.find((it) => counts[it.productId] !== it.quantity) ?? lines[0];
     if (!line) return undefined;

@@ -9,7 +9,7 @@ import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { titleOf } from "../../common/wineTexts";
-import { Board } from "../Board";
+import { Board, NotLoaded } from "../Board";
 import { goWithMessage } from "../Outcome";
 import paths from "../paths.json";
 import { Section } from "../Section";
@@ -30,7 +30,7 @@ export function NewPlanPage() {
 
 export function ChangePlanPage({ id }: { id: string }) {
   const { data: sale, problem } = useLoaded(apiPath("/api/sales/{id}", { id }), () => 5_000);
-  if (problem || sale?.status === "CLOSED") return <Board title={text.notFound} />;
+  if (problem || sale?.status === "CLOSED") return <NotLoaded problem={problem} />;
   if (!sale) return <main id="main" class="page" aria-busy="true" />;
   // The key resets the form when the release opens, because fewer fields can be changed then.
   return <Plan key={sale.status === "SCHEDULED"} sale={sale} initial={planValuesOf(sale)} />;

@@ -10,7 +10,7 @@ import { useLoaded } from "../../common/useLoaded";
 import { MoreActions } from "../Action";
 import { AnnounceLink } from "../announcement/AnnounceLink";
 import type { SaleItem } from "../api";
-import { Board } from "../Board";
+import { Board, NotLoaded } from "../Board";
 import { Chart } from "../Chart";
 import { DeleteButton } from "../DeleteButton";
 import { Figure } from "../Fact";
@@ -44,7 +44,7 @@ export function SalePage({ id }: { id: string }) {
   );
   const [item, choose] = useChosenItem(it ? itemsOf(it) : []);
   if (sale.problem) {
-    return <Board title={text.notFound} />;
+    return <NotLoaded problem={sale.problem} />;
   }
   if (!it) return <main id="main" class="page" aria-busy="true" />;
 

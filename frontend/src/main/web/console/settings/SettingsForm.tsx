@@ -12,9 +12,10 @@ import { Board } from "../Board";
 import { Section } from "../Section";
 import { text } from "../text";
 import { useDraft } from "../useDraft";
-import { Differences, labelOf } from "./Differences";
+import { Differences } from "./Differences";
 import { settingsInForm } from "./SettingField";
 import { lastChangeOf, type SectionName, type Settings, type View } from "./values";
+import { messages } from "../../messages";
 
 const words = text.settings;
 
@@ -167,5 +168,7 @@ function adviceFor(section: SectionName, field: string) {
   if (name === "zones" && ofZone[part])
     return `${words.zones.zone({ number: Number(index) + 1 })}${text.colon} ${ofZone[part]}`;
   const advice: Record<string, string> = words.advice;
-  return advice[name] ?? words.check({ label: labelOf(section, name) });
+  const labels: Record<string, string> = words.fields[section];
+  const label = labels[name];
+  return advice[name] ?? (label ? words.check({ label }) : messages.problems.INVALID_REQUEST);
 }

@@ -15,14 +15,14 @@ import { ProductCard } from "../../common/ProductCard";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { messages } from "../../messages";
-import { Board } from "../Board";
+import { Board, NotLoaded } from "../Board";
 import { FileFailure } from "../FileFailure";
 import { goWithMessage } from "../Outcome";
 import paths from "../paths.json";
 import { Section } from "../Section";
 import { text } from "../text";
 import { byLanguage } from "../textOf";
-import { FoodNotice } from "./FoodNotice";
+import { DraftFoodNotice } from "./FoodNotice";
 import { nextVintageOf } from "./nextVintage";
 import { changesOf, WineFields } from "./WineFields";
 import { titleOf } from "../../common/wineTexts";
@@ -33,7 +33,7 @@ import { useQuery } from "../../common/router";
 export function NewWinePage() {
   const id = useQuery()[0].get("copy");
   const original = useLoaded(id ? apiPath("/api/products/{id}", { id }) : undefined);
-  if (id && original.problem) return <Board title={text.notFound} />;
+  if (id && original.problem) return <NotLoaded problem={original.problem} />;
   if (id && original.data?.id !== id) return <main id="main" class="page" aria-busy="true" />;
   return <NewWine key={id} original={id ? original.data : undefined} />;
 }
@@ -72,7 +72,7 @@ function NewWine({ original }: { original: Wine | undefined }) {
             <input type="checkbox" name="published" defaultChecked={original?.forSale ?? true} />
             <span>{text.publishAtOnce}</span>
           </label>
-          {values["published"] && <FoodNotice of={draftOf(values, terms)} />}
+          {values["published"] && <DraftFoodNotice of={values} />}
           <FileFailure of={problem} />
           <div class="row">
             <button class="button primary" aria-disabled={isBusy}>

@@ -78,7 +78,7 @@ export function WineChoice({
           }}
         >
           <option value="" disabled>
-            {text.chooseWine({ count: total })}
+            {found.data ? text.chooseWine({ count: total }) : text.checking}
           </option>
           {wines.map((wine) => (
             <option

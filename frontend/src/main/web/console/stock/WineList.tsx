@@ -17,7 +17,6 @@ import { ChangePrices } from "../prices/ChangePrices";
 import { Rows, useSearch } from "../Rows";
 import { mayCall } from "../staff";
 import { text } from "../text";
-import { missingFoodInformation } from "./FoodNotice";
 import { useFreeUnits } from "./useFreeUnits";
 import { WineStatus } from "./WineStatus";
 
@@ -74,7 +73,7 @@ export function WineList({ search }: { search: WineSearch }) {
   const ids = selected.map(({ id }) => id);
   const select = (wines: Wine[]) =>
     setSelected([...selected, ...wines.filter(({ id }) => !ids.includes(id))]);
-  const incomplete = selected.filter((it) => missingFoodInformation(it).length > 0).length;
+  const incomplete = selected.filter((it) => it.missingFoodInformation.length > 0).length;
   // If a request fails, the selection stays. Retrying the change does no harm.
   const apply = (event: SubmitEvent) => {
     const change = CHANGES[fieldsOf<"change">(event).change as keyof typeof CHANGES];

@@ -27,7 +27,7 @@ import { WinePhoto } from "./WinePhoto";
 import { WineStatus } from "./WineStatus";
 import { termsOf, titleOf } from "../../common/wineTexts";
 import { Action, MoreActions } from "../Action";
-import { Board } from "../Board";
+import { Board, NotLoaded } from "../Board";
 import { CaseNotice } from "./CaseNotice";
 import { FoodNotice } from "./FoodNotice";
 
@@ -37,7 +37,7 @@ export function WinePage({ id }: { id: string }) {
   const stock = useLoaded(apiPath("/api/products/{id}/stock", { id }), () => 5_000);
   const terms = useLoaded("/api/products/terms").data;
   const [openOrders, setOpenOrders] = useState<string[]>([]);
-  if (wine.problem) return <Board title={text.notFound} />;
+  if (wine.problem) return <NotLoaded problem={wine.problem} />;
   if (!wine.data) return <main id="main" class="page" aria-busy="true" />;
 
   const title = titleOf(wine.data);

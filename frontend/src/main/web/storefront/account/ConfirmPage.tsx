@@ -1,7 +1,10 @@
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
+import { CurrentPassword } from "../../common/CurrentPassword";
+import type { Fields } from "../../common/Field";
 import { Page } from "../../common/Page";
 import { useQuery } from "../../common/router";
 import { call, get, isLoggedIn, isRejection } from "../../common/session";
+import { useAction } from "../../common/useAction";
 import { remember } from "../../common/user";
 import { accountTexts, orderTexts } from "../../messages/later";
 import { SingleActionPage } from "./LinkPages";
@@ -9,31 +12,45 @@ import { LoginForm } from "./LoginForm";
 import { useProviders } from "./Providers";
 import { ConfirmSubscriptionPage } from "./Subscription";
 
-const { logIn: logInText, ...text } = accountTexts.links.confirm;
+const { logIn: logInText, enterPassword, changed, ...text } = accountTexts.links.confirm;
 
 export const ConfirmPage = () =>
   useQuery()[0].has("subscription") ? <ConfirmSubscriptionPage /> : <ConfirmAccountPage />;
 
-/** A stranger may have requested the link, so it works only with the login of its account. */
+/**
+ * A stranger may have requested the link, so it works only with the login or the password of its
+ * account. The shop says which of them to ask for.
+ */
 function ConfirmAccountPage() {
-  const [needsLogin, setNeedsLogin] = useState(!isLoggedIn());
-  const confirm = async (token: string) => {
+  const [query] = useQuery();
+  const [needs, setNeeds] = useState<"click" | "login" | "password" | undefined>(
+    isLoggedIn() ? "click" : undefined,
+  );
+  const { problem, run } = useAction();
+  const confirm = async (token: string, { password }: Fields = {}) => {
     try {
-      await call("POST", "/api/users/confirmations", { body: { token } });
+      await call("POST", "/api/users/confirmations", { body: { token, password } });
     } catch (error) {
       if (!isRejection(error, "LOGIN_REQUIRED")) throw error;
-      return setNeedsLogin(true);
+      return setNeeds(error.problem.askForPassword ? "password" : "login");
     }
-    remember(await get("/api/users/me"));
+    if (isLoggedIn()) remember(await get("/api/users/me"));
   };
-  return needsLogin ? (
-    <LogInFirst />
-  ) : (
+  // Without a login this changes nothing, so it is safe from virus scanners that open the link.
+  useEffect(() => void (needs || run(() => confirm(query.get("token") ?? ""))), []);
+
+  if (!needs && !problem) return <main id="main" class="page" aria-busy="true" />;
+  if (needs === "login") return <LogInFirst />;
+  return (
     <SingleActionPage
+      key={needs}
       {...text}
-      next={{ href: "/", label: orderTexts.orders.showWines }}
+      {...(needs === "password" && { detail: enterPassword, successMessage: changed })}
+      {...(isLoggedIn() && { next: { href: "/", label: orderTexts.orders.showWines } })}
       action={confirm}
-    />
+    >
+      {needs === "password" && <CurrentPassword name="password" />}
+    </SingleActionPage>
   );
 }
 

@@ -37,6 +37,7 @@ export function CouponsPage() {
   const claims = useRef(new Map<string, Promise<Claim>>()).current;
   useChanges(async (change) => {
     if (change && change.type !== "coupon") return;
+    if (change?.status === "REVOKED") return coupons.reload();
     const [claim] = await Promise.allSettled([change && claims.get(change.id)]);
     if (claim.status === "rejected" || claim.value?.outcome !== "ASSIGNED") void coupons.reload();
   });
@@ -76,7 +77,7 @@ export function CouponsPage() {
             onCoupon={(code) =>
               setClaimed((before) => [
                 ...before,
-                { ...campaign, campaignId: campaign.id, code, used: false },
+                { ...campaign, campaignId: campaign.id, code, used: false, revoked: false },
               ])
             }
           />
@@ -165,13 +166,13 @@ type OwnCouponProps = { coupon: Coupon; name: string; returnCoupon: () => Promis
 
 function OwnCoupon({ coupon, name, returnCoupon }: OwnCouponProps) {
   const text = accountTexts.coupons;
-  const isOver = Date.parse(coupon.validUntil) <= now();
+  const isOver = coupon.revoked || Date.parse(coupon.validUntil) <= now();
   return (
     <li class={`coupon ${coupon.used || isOver ? "ended" : ""}`}>
       <Value of={coupon.discount} />
       <div>
         <h2>{name}</h2>
-        <p class="soft">{termsOf(coupon)}</p>
+        <p class="soft">{coupon.revoked && !coupon.used ? text.revokedDetail : termsOf(coupon)}</p>
         {!coupon.used && !isOver && (
           <p>
             {text.howToUse} <a href="/">{orderTexts.orders.showWines}</a>
@@ -208,7 +209,9 @@ function OwnCoupon({ coupon, name, returnCoupon }: OwnCouponProps) {
         </div>
       </div>
       {coupon.used || isOver ? (
-        <span class="badge ended">{coupon.used ? text.used : text.expired}</span>
+        <span class="badge ended">
+          {coupon.used ? text.used : coupon.revoked ? text.revoked : text.expired}
+        </span>
       ) : (
         <code>{coupon.code}</code>
       )}

@@ -4,7 +4,7 @@ import { Field, type Fields } from "../../common/Field";
 import { locale } from "../../common/language";
 import { call, isRejection } from "../../common/session";
 import { useAction } from "../../common/useAction";
-import { AFTER_LINK, enter, user } from "../../common/user";
+import { AFTER_LINK, awaitLink, enter, user } from "../../common/user";
 import { accountTexts, loginTexts } from "../../messages/later";
 import { NameField, TermsNote } from "./AccountFields";
 import { SingleActionPage } from "./LinkPages";
@@ -32,7 +32,7 @@ export function LoginLinkButton({ then, isMain }: Props) {
     const body = { email: field.value, locale };
     void run(async () => {
       await withRateLimitRetry(() => call("POST", "/api/auth/login-links", { body }));
-      localStorage.setItem(AFTER_LINK, then ?? "");
+      awaitLink(then, body.email);
       setSentTo(body.email);
     });
   };

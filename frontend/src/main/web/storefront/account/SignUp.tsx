@@ -28,13 +28,13 @@ export async function signUp(fields: Fields, { withRetry }: ReturnType<typeof us
 
 /** Starts a guest session. A retry creates another guest, which does no harm. */
 export function signUpAsGuest(
-  { name = "", email = "" }: Fields,
+  { name = "", email = "", marketing }: Fields,
   { withRetry }: ReturnType<typeof useAuthRetry>,
 ) {
   return withRetry(() =>
     withProofOfWork((proof) =>
       call("POST", "/api/session/guest", {
-        body: { name, email, locale, ...(proof && { proof }) },
+        body: { name, email, locale, marketing: !!marketing, ...(proof && { proof }) },
       }),
     ),
   );

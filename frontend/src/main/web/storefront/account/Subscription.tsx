@@ -12,10 +12,6 @@ import { useAuthRetry } from "./useAuthRetry";
 const PATH = "/api/auth/subscriptions";
 const text = marketingTexts.subscription;
 
-/** Emails the link that adds an address to the mailing list. */
-export const requestSubscription = (request: SubscriptionRequest) =>
-  call("POST", PATH, { body: { ...request, locale } });
-
 /** Sends each request of a `SubscribeForm`, and shows its result. */
 export function Subscribing({ request }: { request: SubscriptionRequest }) {
   const { isBusy, problem, run } = useAction();
@@ -23,7 +19,7 @@ export function Subscribing({ request }: { request: SubscriptionRequest }) {
   const [sentTo, setSentTo] = useState<string>();
   useEffect(() => {
     void run(async () => {
-      await withRateLimitRetry(() => requestSubscription(request));
+      await withRateLimitRetry(() => call("POST", PATH, { body: { ...request, locale } }));
       setSentTo(request.email);
     });
   }, [request]);

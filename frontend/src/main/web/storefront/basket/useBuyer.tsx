@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { Field, type Fields } from "../../common/Field";
-import { get, isRejection } from "../../common/session";
+import { get } from "../../common/session";
 import { user, remember } from "../../common/user";
 import { accountTexts, loginTexts, orderTexts } from "../../messages/later";
 import { NameField } from "../account/AccountFields";
@@ -9,7 +9,6 @@ import { LoginForm } from "../account/LoginForm";
 import { MarketingConsent } from "../account/Marketing";
 import { useProviders } from "../account/Providers";
 import { signUpAsGuest } from "../account/SignUp";
-import { requestSubscription } from "../account/Subscription";
 import { useAuthRetry } from "../account/useAuthRetry";
 import { useDraft } from "../checkoutDraft";
 
@@ -82,16 +81,8 @@ export function useBuyer() {
     /** Starts the guest session of a visitor without leaving the page. */
     async ensureSession() {
       if (currentUser) return;
-      const buyer = values();
-      if (!hasSession.current) await signUpAsGuest(buyer, authRetry);
+      if (!hasSession.current) await signUpAsGuest(values(), authRetry);
       hasSession.current = true;
-      if (buyer.marketing)
-        await authRetry
-          .withRetry(() => requestSubscription({ email: buyer.email }))
-          .catch((error: unknown) => {
-            // The mailing list's limit must not stop an order.
-            if (!isRejection(error, "SUBSCRIPTION_LIMIT_REACHED")) throw error;
-          });
       remember(await authRetry.withRetry(() => get("/api/users/me")));
     },
   };

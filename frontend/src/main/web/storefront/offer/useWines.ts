@@ -43,6 +43,7 @@ export function useWines<Item extends { productId: string }>(
   return {
     data: missing.length === 0 ? data : undefined,
     problem: isFinal ? problem : undefined,
+    isLoading: missing.length > 0 && !problem,
     isStale: false,
     isUnavailable: !!problem && !isFinal,
     reload,

@@ -7,12 +7,11 @@ import { Change, Summary } from "../../common/Change";
 import { Failure } from "../../common/Failure";
 import { date, money } from "../../common/format";
 import {
-  defaultBilling,
+  useDefaultBilling,
   InvoiceFile,
   saveBillingAddress,
   signedTotal,
 } from "../../common/invoices";
-import { user } from "../../common/user";
 import { useLoaded } from "../../common/useLoaded";
 
 /**
@@ -35,8 +34,10 @@ function Unfolded({ order }: { order: Order }) {
     ({ pending }) => (pending ? 2_000 : 15_000),
   );
   const latest = useLoaded("/api/billing-addresses/latest");
+  const byDefault = useDefaultBilling(order, true);
   if (problem) return <Failure of={problem} />;
-  if (!data || !(latest.data ?? latest.problem)) return <progress aria-label={text.title} />;
+  if (!data || !(latest.data ?? latest.problem) || byDefault.isLoading)
+    return <progress aria-label={text.title} />;
   const { invoices, pending, billingAddress, addressChangeable } = data;
   const isIssued = invoices.length > 0;
   return (
@@ -68,11 +69,7 @@ function Unfolded({ order }: { order: Order }) {
           }}
         >
           {isIssued && <p class="soft">{text.reissue}</p>}
-          <BillingFields
-            start={
-              billingAddress ?? latest.data?.address ?? defaultBilling(order, user.get()?.name)
-            }
-          />
+          <BillingFields start={billingAddress ?? latest.data?.address ?? byDefault.address} />
         </Change>
       ) : (
         isIssued && <p class="soft">{text.askUs}</p>

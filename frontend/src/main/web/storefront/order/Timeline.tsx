@@ -26,7 +26,7 @@ export function Timeline({ order, entries, unfold }: Props) {
   return (
     <>
       <ol class="timeline" ref={list} tabIndex={-1}>
-        {unfold && order.status === "PREPARING" && (
+        {unfold && order.status === "PREPARING" && order.total > 0 && (
           <li>
             <time dateTime={order.updatedAt}>{seconds(order.updatedAt)}</time>
             <p>{text.paid({ amount: money(order.total) })}</p>

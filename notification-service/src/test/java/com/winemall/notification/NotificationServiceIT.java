@@ -279,7 +279,7 @@ class NotificationServiceIT {
 
         var email = awaitEmail();
         assertThat(email.subject()).isEqualTo("[Test Cellar] Your order has been cancelled");
-        assertThat(email.text()).contains("The promo code has expired.");
+        assertThat(email.text()).contains("The promo code is no longer valid.");
     }
 
     @Test

@@ -54,6 +54,7 @@ class TableOwnersTest {
                             "shortage",
                             "projection_cursor",
                             "ordered_title",
+                            "order_recipient",
                             "customer_spending",
                             "pack_size"),
                     "sales",

@@ -187,7 +187,7 @@ class CatalogueIT {
                          "title":"Domaine Test","titleKo":"Domaine Test",
                          "country":"%s","region":"Bourgogne","grapes":["Merlot"],"vintage":null,
                          "nonVintage":false,"bottleMl":750,"packSize":1,"lwin":null,"sku":null,"barcode":null,
-                         "barcodeOnCase":null,"facts":[],"responsibleBusiness":null,
+                         "barcodeOnCase":null,"facts":[],"responsibleBusiness":null,"missingFoodInformation":[],
                          "abv":20,"price":45000,"status":"PUBLISHED","featured":false,"priceBefore":null,"available":10,"forSale":true,"advertised":false,"waiting":0,
                          "description":null,"photo":null,"photos":[],
                          "allergens":null,"allergensKo":null,"ingredients":null,"ingredientsKo":null,

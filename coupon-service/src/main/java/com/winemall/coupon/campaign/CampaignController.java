@@ -127,7 +127,7 @@ class CampaignController {
             description =
                     """
                     Stops further coupons from being claimed or issued. With `revoke`, also
-                    invalidates unused coupons.
+                    invalidates unused coupons, and emails their owners.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 CAMPAIGN_NOT_FOUND")

@@ -87,7 +87,10 @@ public final class CampaignDefinition extends EntityWithAssignedId<UUID> {
     }
 
     /// Ends the validity of the coupons that were assigned.
-    void revoke(Instant now) {
+    ///
+    /// @return whether they were valid until now
+    boolean revoke(Instant now) {
+        boolean wereValid = revokedAt == null && now.isBefore(validUntil);
         if (revokedAt == null) {
             revokedAt = now;
         }
@@ -99,6 +102,7 @@ public final class CampaignDefinition extends EntityWithAssignedId<UUID> {
         if (validFrom != null && !validUntil.isAfter(validFrom)) {
             validUntil = validFrom.plus(1, ChronoUnit.MICROS);
         }
+        return wereValid;
     }
 
     /// Returns the campaign as visitors see it, with the counts of its pool.

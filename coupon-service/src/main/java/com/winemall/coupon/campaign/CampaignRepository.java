@@ -25,6 +25,9 @@ import org.springframework.transaction.annotation.Transactional;
 @Repository
 public class CampaignRepository {
 
+    /// The SQL condition that the coupons of `campaign` were revoked before they could expire.
+    public static final String IS_REVOKED = "(campaign.revoked_at <= campaign.valid_until) is true";
+
     private static final int COUPONS_EACH = 1;
 
     private static final int NO_ENTRY_QUEUE = 0;
@@ -91,8 +94,10 @@ public class CampaignRepository {
         }
         var now = clock.instant();
         definition.close(by, reason, now);
-        if (revoke) {
-            definition.revoke(now);
+        if (revoke && definition.revoke(now)) {
+            jdbc.sql("insert into revocation_notice (campaign_id) values (?)")
+                    .param(id.value())
+                    .update();
         }
         definitions.saveAndFlush(definition);
         pools.close(id.value());

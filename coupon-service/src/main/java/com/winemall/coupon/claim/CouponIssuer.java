@@ -159,7 +159,7 @@ class CouponIssuer implements PoolOwner {
         outbox.addAfterSpike(events.map(CouponIssuer::outgoing).toList());
     }
 
-    private static Outgoing outgoing(CouponEvent event) {
+    static Outgoing outgoing(CouponEvent event) {
         var id = event.campaignId() + "/" + event.customerId() + "/" + event.version();
         return Outgoing.to(Topics.COUPON_EVENTS, id, event);
     }

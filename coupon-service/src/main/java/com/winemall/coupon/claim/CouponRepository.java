@@ -7,6 +7,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
+import com.winemall.coupon.campaign.CampaignRepository;
 import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.starter.database.commit.AfterCommit;
 import com.winemall.starter.database.jdbc.RecordMapper;
@@ -95,7 +96,7 @@ class CouponRepository {
         return jdbc.sql(
                         """
                         select campaign.id as campaign_id, name,
-                               least(valid_until, revoked_at) as valid_until,
+                               least(valid_until, revoked_at) as valid_until, %s as revoked,
                                case when state = 'WAITLISTED' then (
                                    select count(*)::integer
                                    from admission ahead
@@ -119,7 +120,8 @@ class CouponRepository {
                               select pool_id from pool where state <> 'SETTLED'))
                         order by arrived_at desc
                         limit :max
-                        """)
+                        """
+                                .formatted(CampaignRepository.IS_REVOKED))
                 .param("max", max)
                 .param("customer", customerId.value())
                 .query(RecordMapper.of(CustomerClaim.class))

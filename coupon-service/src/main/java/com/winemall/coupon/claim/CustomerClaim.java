@@ -11,9 +11,11 @@ import org.jspecify.annotations.Nullable;
 /// @param validUntil the end of the validity period
 /// @param position the waitlist position; absent if the customer has the coupon
 /// @param orderId the ID of the order that uses the coupon, if any
+/// @param revoked whether staff have revoked the campaign's coupons
 record CustomerClaim(
         UUID campaignId,
         String name,
         Instant validUntil,
         @Nullable Integer position,
-        @Nullable UUID orderId) {}
+        @Nullable UUID orderId,
+        boolean revoked) {}

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param validFrom the start of the validity period; absent if valid immediately
 /// @param validUntil the end of the validity period
 /// @param terms what a price quote needs to know about the coupon
+/// @param revoked whether staff have revoked the coupon, which ended its validity period
 record OwnCoupon(
         PromoCode code,
         CampaignId campaignId,
@@ -28,4 +29,5 @@ record OwnCoupon(
         @Nullable OrderId usedByOrder,
         @Nullable Instant validFrom,
         Instant validUntil,
-        PromoCodeTerms terms) {}
+        PromoCodeTerms terms,
+        boolean revoked) {}

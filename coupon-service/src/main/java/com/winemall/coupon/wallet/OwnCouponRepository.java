@@ -3,6 +3,7 @@ package com.winemall.coupon.wallet;
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.coupon.campaign.CampaignRepository;
 import com.winemall.coupon.campaign.CouponTerms;
 import com.winemall.coupon.campaign.EligibleLines;
 import com.winemall.coupon.code.NormalizedCode;
@@ -34,7 +35,7 @@ class OwnCouponRepository {
                                 select coupon.code, campaign.id, redemption.order_id,
                                        campaign.discount_type, campaign.discount_value,
                                        campaign.discount_max, campaign.minimum_subtotal,
-                                       campaign.valid_from, campaign.valid_until
+                                       campaign.valid_from, campaign.valid_until, %s as revoked
                                 from coupon
                                 join campaign on campaign.id = coupon.campaign_id
                                 left join redemption
@@ -43,7 +44,8 @@ class OwnCouponRepository {
                                 where coupon.customer_id = :customer and coupon.state = 'ASSIGNED'
                                 order by coupon.assigned_at desc, coupon.code desc
                                 limit :size offset :offset
-                                """)
+                                """
+                                        .formatted(CampaignRepository.IS_REVOKED))
                         .param("customer", owner.value())
                         .param("size", paging.size())
                         .param("offset", paging.offset())
@@ -84,7 +86,11 @@ class OwnCouponRepository {
     }
 
     private record Row(
-            NormalizedCode code, CampaignId id, CouponTerms terms, @Nullable OrderId orderId) {
+            NormalizedCode code,
+            CampaignId id,
+            CouponTerms terms,
+            @Nullable OrderId orderId,
+            boolean revoked) {
 
         OwnCoupon toOwnCoupon() {
             return new OwnCoupon(
@@ -96,7 +102,8 @@ class OwnCouponRepository {
                     orderId,
                     terms.validity().from(),
                     terms.validity().until(),
-                    terms.discount().on(EligibleLines.ALL));
+                    terms.discount().on(EligibleLines.ALL),
+                    revoked);
         }
     }
 }

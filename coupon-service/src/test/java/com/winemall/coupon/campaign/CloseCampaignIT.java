@@ -7,11 +7,14 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
+import com.winemall.contracts.coupon.CouponEvent;
+import com.winemall.contracts.coupon.CouponEvent.CouponRevoked;
 import com.winemall.contracts.pricing.PromoCode;
 import com.winemall.contracts.pricing.PromoCodeProblem;
 import com.winemall.contracts.reply.CouponReply;
 import com.winemall.contracts.reply.CouponReply.CouponRedeemed;
 import com.winemall.contracts.reply.CouponReply.CouponRejected;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.coupon.AllAtOnce;
 import com.winemall.coupon.Api;
 import com.winemall.coupon.Commands;
@@ -19,6 +22,7 @@ import com.winemall.coupon.CouponServiceTest;
 import com.winemall.coupon.Mall;
 import com.winemall.coupon.redemption.CouponCommandHandler;
 import com.winemall.test.TestClock;
+import com.winemall.test.TestTopic;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -75,6 +79,45 @@ class CloseCampaignIT {
         assertThat(redeem(mall.anOrder(), anna, annas)).isEqualTo(PromoCodeProblem.EXPIRED);
         assertThat(redeem(mall.anOrder(), ben, mall.couponOf(other, ben)))
                 .isInstanceOf(CouponRedeemed.class);
+    }
+
+    @Test
+    void the_owners_of_unused_coupons_learn_that_they_are_revoked() {
+        var campaign = mall.campaignOf(3);
+        var anna = mall.aCustomer();
+        var ben = mall.aCustomer();
+        var cara = mall.aCustomer();
+        redeem(mall.anOrder(), anna, mall.couponOf(campaign, anna));
+        mall.couponOf(campaign, ben);
+        mall.couponOf(campaign, cara);
+        assertThat(isRevokedFor(ben)).isFalse();
+
+        try (var events = TestTopic.open(Topics.COUPON_EVENTS)) {
+            close(campaign, REVOKE);
+            close(campaign, REVOKE);
+
+            assertThat(
+                            events.await(
+                                    2,
+                                    it ->
+                                            it instanceof CouponRevoked
+                                                    && it.campaignId().equals(campaign)))
+                    .extracting(CouponEvent::customerId)
+                    .containsExactlyInAnyOrder(ben, cara);
+        }
+        assertThat(isRevokedFor(ben)).isTrue();
+    }
+
+    @Test
+    void a_coupon_that_expired_before_the_revocation_stays_expired() {
+        var campaign = mall.campaign(1, EVERYTHING_OFF, 0, Duration.ofSeconds(60));
+        var anna = mall.aCustomer();
+        mall.couponOf(campaign, anna);
+        clock.advance(Duration.ofSeconds(61));
+
+        assertThat(close(campaign, REVOKE).status()).isEqualTo(200);
+
+        assertThat(isRevokedFor(anna)).isFalse();
     }
 
     @Test
@@ -157,6 +200,15 @@ class CloseCampaignIT {
         assertThat(mall.api().post(path, REVOKE).problem()).isEqualTo("401 UNAUTHENTICATED");
         assertThat(close(new CampaignId(mall.anOrder().value()), REVOKE).problem())
                 .isEqualTo("404 CAMPAIGN_NOT_FOUND");
+    }
+
+    private boolean isRevokedFor(CustomerId owner) {
+        return mall.api()
+                .as(owner)
+                .get("/api/coupons")
+                .body()
+                .requiredAt("/content/0/revoked")
+                .asBoolean();
     }
 
     private Api.Response close(CampaignId campaign, String body) {

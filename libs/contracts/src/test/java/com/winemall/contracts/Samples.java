@@ -5,6 +5,7 @@ import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
+import com.winemall.contracts.coupon.CouponEvent.CouponRevoked;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlistLeft;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;
 import com.winemall.contracts.order.InvoiceIssued;
@@ -1579,6 +1580,7 @@ final class Samples {
         add(
                 Topics.COUPON_EVENTS,
                 new CouponWaitlistLeft(CAMPAIGN, CUSTOMER, 3, "봄맞이 할인", true, AT));
+        add(Topics.COUPON_EVENTS, new CouponRevoked(CAMPAIGN, CUSTOMER, 4, "봄맞이 할인", AT));
     }
 
     private void settings() {

@@ -78,6 +78,7 @@ public enum EmailKind {
     ANNOUNCEMENT(NoticeEmail.Announcement.class),
     ANNOUNCEMENT_TEST(NoticeEmail.Announcement.class),
     COUPON_ARRIVED(OfferEmail.CouponArrived.class),
+    COUPON_REVOKED(OfferEmail.CouponRevoked.class),
     REPLENISHMENT_FAILED(StaffEmail.ReplenishmentFailed.class),
     AD_SUSPENSION(StaffEmail.AdSuspension.class),
     AD_RESUMPTION(StaffEmail.AdResumption.class);
@@ -125,6 +126,7 @@ public enum EmailKind {
                     BECAME_VIP,
                     RESERVED_AFTER_WAIT,
                     SALE_CANCELLED,
+                    COUPON_REVOKED,
                     ALLOCATION_OFFERED,
                     ALLOCATION_WITHDRAWN,
                     BALLOT_LISTED,

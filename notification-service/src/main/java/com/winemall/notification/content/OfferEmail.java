@@ -60,6 +60,9 @@ public sealed interface OfferEmail extends EmailContent {
     record CouponArrived(String campaignName, PromoCode couponCode, Instant validUntil)
             implements OfferEmail {}
 
+    /// Staff have revoked a coupon that the customer had not used.
+    record CouponRevoked(String campaignName) implements OfferEmail {}
+
     /// About a customer's shares. One wine is named in a sentence, and several in a table.
     sealed interface AboutShares extends AboutOffer {
 

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/// Writes emails to customers on a campaign's waitlist. A customer who gets a coupon at once gets
-/// no email, because the response to the claim contains the code.
+/// Writes emails to customers on a campaign's waitlist, and about revoked coupons. A customer who
+/// gets a coupon at once gets no email, because the response to the claim contains the code.
 @Component
 class CouponEmailListener extends EmailListener<CouponEvent> {
 
@@ -44,12 +44,14 @@ class CouponEmailListener extends EmailListener<CouponEvent> {
                                             it.campaignName(), it.couponCode(), it.validUntil()),
                                     new Email.Schedule(it.at(), it.validUntil())));
             case CouponEvent.CouponWaitlisted it when it.campaignName() != null ->
-                    aboutWaitlist(
+                    notice(
                             it,
                             new OfferEmail.WaitStarted(
                                     it.campaignName(), it.position(), "/coupons", true, null));
             case CouponEvent.CouponWaitlistLeft it when it.closed() ->
-                    aboutWaitlist(it, new OfferEmail.WaitlistClosed(it.campaignName(), true, null));
+                    notice(it, new OfferEmail.WaitlistClosed(it.campaignName(), true, null));
+            case CouponEvent.CouponRevoked it ->
+                    notice(it, new OfferEmail.CouponRevoked(it.campaignName()));
             case CouponEvent.CouponAssigned _,
                     CouponEvent.CouponWaitlisted _,
                     CouponEvent.CouponWaitlistLeft _ ->
@@ -57,7 +59,7 @@ class CouponEmailListener extends EmailListener<CouponEvent> {
         };
     }
 
-    private Stream<Email> aboutWaitlist(CouponEvent event, EmailContent content) {
+    private Stream<Email> notice(CouponEvent event, EmailContent content) {
         return Stream.of(
                 new Email(
                         emails.newId(),

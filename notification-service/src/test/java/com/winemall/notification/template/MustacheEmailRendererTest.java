@@ -563,7 +563,8 @@ class MustacheEmailRendererTest {
         assertThat(write(content, HANEUL).text())
                 .contains("적용하신 프로모션 코드를 사용할 수 없어 주문을 진행하지 못했습니다.\n유효 기간이 지난 프로모션 코드입니다.\n");
         assertThat(write(content, JANE).text())
-                .contains("Your promo code could not be applied.\nThe promo code has expired.\n");
+                .contains(
+                        "Your promo code could not be applied.\nThe promo code is no longer valid.\n");
     }
 
     @Test
@@ -1121,6 +1122,15 @@ class MustacheEmailRendererTest {
                 .isEqualTo("[Test Cellar] You can advertise Barolo again");
         assertThat(write(resumption, ENGLISH_STAFF).text())
                 .contains("As of: Thursday, 5 March 2026, 14:05");
+    }
+
+    @Test
+    void a_revoked_coupon_is_named() {
+        var email = RENDERER.render(claimed(new OfferEmail.CouponRevoked("Spring <10>"), JANE));
+
+        assertThat(email.subject())
+                .isEqualTo("[Test Cellar] Your coupon has been revoked: Spring <10>");
+        assertThat(email.html()).contains("revoke your coupon “Spring &lt;10&gt;”");
     }
 
     @Test

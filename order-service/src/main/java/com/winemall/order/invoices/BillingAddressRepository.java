@@ -6,6 +6,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.starter.database.jdbc.RecordMapper;
+import com.winemall.starter.search.NameSearch;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
@@ -46,14 +47,16 @@ class BillingAddressRepository {
     void put(Order order, BillingAddress address, Instant now) {
         jdbc.sql(
                         """
-                        insert into billing_address (order_id, address, changed_at)
-                        values (:order, :address::jsonb, :now)
+                        insert into billing_address (order_id, address, search_text, changed_at)
+                        values (:order, :address::jsonb, :searchText, :now)
                         on conflict (order_id) do update
-                        set address = excluded.address, changed_at = excluded.changed_at
+                        set address = excluded.address, search_text = excluded.search_text,
+                            changed_at = excluded.changed_at
                         where billing_address.address <> excluded.address
                         """)
                 .param("order", order.id().value())
                 .param("address", JSON.writeValueAsString(address))
+                .param("searchText", NameSearch.textOf(address.company()))
                 .param("now", utc(now))
                 .update();
     }

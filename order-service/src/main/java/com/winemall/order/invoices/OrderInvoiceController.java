@@ -1,10 +1,14 @@
 package com.winemall.order.invoices;
 
 import com.winemall.order.invoices.OrderInvoicesAssembler.OrderInvoices;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.queries.RecipientRules;
 import com.winemall.order.orders.storage.OrderRepository;
 import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderAccess;
+import com.winemall.order.shop.UserClient;
+import com.winemall.starter.clients.api.user.AddresseeLookupApi.Addressee;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemCodes;
@@ -39,6 +43,7 @@ class OrderInvoiceController {
     private final InvoiceTaskRepository tasks;
     private final BillingAddressRepository addresses;
     private final TransactionOperations transaction;
+    private final UserClient users;
     private final Clock clock;
 
     OrderInvoiceController(
@@ -47,12 +52,14 @@ class OrderInvoiceController {
             InvoiceTaskRepository tasks,
             BillingAddressRepository addresses,
             TransactionOperations transaction,
+            UserClient users,
             Clock clock) {
         this.orders = orders;
         this.views = views;
         this.tasks = tasks;
         this.addresses = addresses;
         this.transaction = transaction;
+        this.users = users;
         this.clock = clock;
     }
 
@@ -114,6 +121,25 @@ class OrderInvoiceController {
         return views.of(order, caller);
     }
 
+    /// @param id the order ID
+    @Operation(
+            summary = "Retrieve an order's default buyer",
+            description =
+                    """
+                    Returns what invoices show unless a billing address is set, to prefill one.
+                    Returns 503 if user-service is unavailable.
+                    """)
+    @RolesAllowed({"CUSTOMER", "SUPPORT"})
+    @ProblemCodes("404 ORDER_NOT_FOUND")
+    @GetMapping("/api/orders/{id}/default-buyer")
+    DefaultBuyer defaultBuyer(Caller caller, @PathVariable UUID id) {
+        var order = order(caller, id, caller.has(Role.SUPPORT));
+        var name = users.addressee(order.customerId()).map(Addressee::name).orElse("");
+        var to = order.fulfilment() == null ? null : order.fulfilment().address();
+        boolean isOwn = to != null && RecipientRules.isCustomer(to.recipient(), name);
+        return new DefaultBuyer(name, isOwn ? to : null);
+    }
+
     @Operation(
             summary = "Retrieve your latest billing address",
             description =
@@ -136,6 +162,12 @@ class OrderInvoiceController {
                 ? OrderAccess.asCustomerOrStaff(orders, caller, id)
                 : OrderAccess.asCustomer(orders, caller, id);
     }
+
+    /// The buyer of an order without a billing address.
+    ///
+    /// @param name the customer's name; empty if the account was deleted
+    /// @param address the delivery address; absent for a gift or a pick-up
+    record DefaultBuyer(String name, Fulfilment.@Nullable Address address) {}
 
     /// The caller's most recent billing address.
     ///

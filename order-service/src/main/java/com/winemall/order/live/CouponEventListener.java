@@ -2,6 +2,7 @@ package com.winemall.order.live;
 
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
+import com.winemall.contracts.coupon.CouponEvent.CouponRevoked;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlistLeft;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;
 import com.winemall.contracts.topic.Topics;
@@ -35,13 +36,14 @@ class CouponEventListener extends BatchListener<CouponEvent> {
                         .toList());
     }
 
-    /// The status is the `outcome` of coupon-service's claim response. The coupon code is a secret
-    /// and is left out.
+    /// The status is the `outcome` of coupon-service's claim response, `LEFT` or `REVOKED`. The
+    /// coupon code is a secret and is left out.
     private static CustomerUpdate update(CouponEvent event) {
         var id = event.campaignId().value();
         var frame =
                 switch (event) {
                     case CouponAssigned it -> Frame.ofStatus(Kind.COUPON, id, "ASSIGNED", it.at());
+                    case CouponRevoked it -> Frame.ofStatus(Kind.COUPON, id, "REVOKED", it.at());
                     case CouponWaitlisted it ->
                             new Frame(
                                     Kind.POSITION, id, "WAITLISTED", null, it.position(), it.at());

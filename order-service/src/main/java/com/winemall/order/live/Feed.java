@@ -140,7 +140,8 @@ final class Feed {
 
     /// @param until when the customer's access token expires
     /// @param groups the customer's groups in that token
-    record Subscription(Instant until, Set<CustomerGroupId> groups) {
+    /// @param name the customer's name in that token
+    record Subscription(Instant until, Set<CustomerGroupId> groups, String name) {
 
         Subscription newer(Subscription other) {
             return until.isAfter(other.until) ? this : other;

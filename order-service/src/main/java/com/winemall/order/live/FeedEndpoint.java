@@ -121,7 +121,8 @@ class FeedEndpoint extends TextWebSocketHandler implements WebSocketConfigurer {
             var jwt = tokens.decode(request.subscribe());
             var caller = Caller.of(jwt);
             var until = Objects.requireNonNull(jwt.getExpiresAt());
-            feed.subscribe(caller.id(), new Feed.Subscription(until, caller.groups()));
+            feed.subscribe(
+                    caller.id(), new Feed.Subscription(until, caller.groups(), caller.name()));
             subscribed.add(caller.id());
         }
     }

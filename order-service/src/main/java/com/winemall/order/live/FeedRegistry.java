@@ -14,6 +14,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import org.springframework.context.SmartLifecycle;
@@ -81,11 +82,18 @@ class FeedRegistry implements OrderChangeListener, SmartLifecycle {
 
     /// Returns the groups in the customer's newest token, or none if the customer has left.
     Set<CustomerGroupId> groupsOf(CustomerId customer) {
+        return newestSubscription(customer).map(Feed.Subscription::groups).orElse(Set.of());
+    }
+
+    /// Returns the name in the customer's newest token, or an empty one if the customer has left.
+    String nameOf(CustomerId customer) {
+        return newestSubscription(customer).map(Feed.Subscription::name).orElse("");
+    }
+
+    private Optional<Feed.Subscription> newestSubscription(CustomerId customer) {
         return feeds.stream()
                 .flatMap(feed -> feed.subscriptionOf(customer).stream())
-                .reduce(Feed.Subscription::newer)
-                .map(Feed.Subscription::groups)
-                .orElse(Set.of());
+                .reduce(Feed.Subscription::newer);
     }
 
     /// An order that awaits payment is sent with its checkout, and the actions of an order in a box

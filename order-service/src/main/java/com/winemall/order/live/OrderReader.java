@@ -126,7 +126,7 @@ final class OrderReader extends Worker {
 
     private void complete(List<Order> incomplete) {
         var payable = incomplete.stream().filter(OrderReader::hasCheckout).toList();
-        var assembled = checkouts.assemble(payable, feeds::groupsOf).iterator();
+        var assembled = checkouts.assemble(payable, feeds::groupsOf, feeds::nameOf).iterator();
         var shown = views.toPush(incomplete).iterator();
         for (var order : incomplete) {
             feeds.send(

@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -600,6 +601,29 @@ class InvoiceIT {
                                     .invalidField())
                     .isEqualTo("value.prefix");
         }
+    }
+
+    @Test
+    void the_default_buyer_has_the_delivery_address_only_if_it_is_their_own() {
+        var anna = users.add("Anna Roth", true);
+        var customer = shop.as(anna.id());
+        var order =
+                """
+                {"lines":[{"productId":"%s","quantity":1}],"fulfilment":{"type":"DELIVERY","address":{
+                 "recipient":"%s","phone":"010-1234-5678","postalCode":"04524","line1":"1 Sejong-daero"}}}
+                """;
+        var own =
+                customer.post("/api/orders", order.formatted(UUID.randomUUID(), "ROTH Anna"))
+                        .orderId();
+        var gift =
+                customer.post("/api/orders", order.formatted(UUID.randomUUID(), "Lee Jun"))
+                        .orderId();
+
+        assertThat(shop.admin.get("/api/orders/" + own + "/default-buyer").values("line1"))
+                .containsExactly("1 Sejong-daero");
+        assertThat(customer.get("/api/orders/" + gift + "/default-buyer").body())
+                .hasToString("{\"name\":\"Anna Roth\"}");
+        shop.newCustomer().get("/api/orders/" + own + "/default-buyer").expect(404);
     }
 
     @Test

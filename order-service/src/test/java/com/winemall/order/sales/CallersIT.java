@@ -109,6 +109,36 @@ class CallersIT {
         assertThat(found("4826")).isEmpty();
     }
 
+    @Test
+    void a_recipient_and_a_billed_company_are_found_without_their_accents() {
+        var delivery =
+                """
+                ,"fulfilment":{"type":"DELIVERY","address":{"recipient":"Jörg Strauß-Müller",
+                 "phone":"010-7391-1111","postalCode":"04524","line1":"1 Sejong-daero"}}
+                """;
+        shop.as(kim.id()).post("/api/orders", lines(1, delivery)).expect(202);
+        var billed = shop.as(lee.id()).post("/api/orders", lines(1, "")).orderId();
+        jdbc.sql(
+                        "insert into billing_address (order_id, address, changed_at) values (?, ?::jsonb, now())")
+                .param(billed.value())
+                .param(
+                        """
+                        {"name":"Lee","company":"Weinstube Döring","line1":"Weg 1","country":"DE"}
+                        """)
+                .update();
+
+        await().atMost(Duration.ofSeconds(30))
+                .until(() ->
+                        found("Mueller").contains(kim.email())
+                                && found("doering").contains(lee.email()));
+
+        assertThat(List.of("Muller", "Strauss", "müller joerg"))
+                .allSatisfy(words -> assertThat(found(words)).containsExactly(kim.email()));
+        assertThat(support.get("/api/customers?q=weinstube").values("company"))
+                .containsExactly("Weinstube Döring");
+        assertThat(found("Miller")).isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -9,6 +9,7 @@ import com.winemall.contracts.pricing.PriceTerms;
 import com.winemall.product.TitleColumns;
 import com.winemall.product.vocabulary.TermCache;
 import com.winemall.product.vocabulary.TermLists;
+import com.winemall.product.wine.FoodInformation;
 import com.winemall.product.wine.Localized;
 import com.winemall.product.wine.Product;
 import com.winemall.product.wine.Translations;
@@ -188,7 +189,8 @@ public class ProductQueryRepository {
 
     private RowMapper<Product> products() {
         var lists = terms.get();
-        return (row, number) -> ROW.mapRow(row, number).toProduct(lists);
+        var law = settings.get().law();
+        return (row, number) -> ROW.mapRow(row, number).toProduct(lists, law);
     }
 
     private record Units(ProductId id, int unclaimed, boolean forSale) {
@@ -208,12 +210,13 @@ public class ProductQueryRepository {
             int waiting,
             List<String> photos) {
 
-        Product toProduct(TermLists lists) {
+        Product toProduct(TermLists lists, ConsumerLaw law) {
+            var translated = new Translations(translations);
             return new Product(
                     units.id,
                     TitleColumns.withKorean(title),
                     wine,
-                    new Translations(translations),
+                    translated,
                     priceBefore,
                     units.available(),
                     units.forSale,
@@ -221,7 +224,10 @@ public class ProductQueryRepository {
                     waiting,
                     photos.isEmpty() ? null : photos.getFirst(),
                     photos,
-                    Localized.of(lists, wine));
+                    Localized.of(lists, wine),
+                    law.demandsFoodInformation()
+                            ? FoodInformation.missing(wine, translated)
+                            : List.of());
         }
     }
 

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 /// @param photo the URL of the main photo
 /// @param photos the URLs of all photos, starting with `photo`
 /// @param localized the translated country, region, grapes, food pairings and critics
+/// @param missingFoodInformation the food information that the law of the shop's country requires
+///   and the product lacks
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record Product(
         ProductId id,
@@ -39,7 +41,8 @@ public record Product(
         int waiting,
         @Nullable String photo,
         List<String> photos,
-        Localized localized) {
+        Localized localized,
+        List<FoodInformation> missingFoodInformation) {
 
     /// The display title: producer, name, vintage, and the size unless it is one 750 ml bottle.
     @JsonProperty(required = true)

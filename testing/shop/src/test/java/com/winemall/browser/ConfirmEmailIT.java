@@ -71,6 +71,22 @@ class ConfirmEmailIT extends ShoppingTest {
     }
 
     @Test
+    void another_browser_confirms_a_new_address_with_the_password_alone() {
+        var user = signUp(shop);
+        var email = unique("moved") + "@example.test";
+        user.post("/api/users/me/email", Map.of("email", email, "password", user.password()))
+                .expect(202);
+
+        page.navigate(shop.awaitLink(email, "/confirm"));
+        page.getByLabel("password").fill(user.password());
+        assertThat(page.locator("main [type=email]")).hasCount(0);
+        saveScreenshot("confirm-new-address");
+        button("Confirm").click();
+
+        assertThat(page.getByText("From now on, log in with the new one.")).isVisible();
+    }
+
+    @Test
     void a_new_password_and_a_deletion_are_confirmed_on_the_page_and_by_email() {
         var user = signUp(shop);
         var password = unique("another long secret");

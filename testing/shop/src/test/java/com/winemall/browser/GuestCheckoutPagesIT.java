@@ -146,6 +146,33 @@ class GuestCheckoutPagesIT extends ShoppingTest {
     }
 
     @Test
+    void a_login_link_in_a_new_tab_keeps_the_address_and_the_gift_message() {
+        open(addWine(3));
+        checkOutAsGuest(email);
+        choosePlace("DELIVERY");
+        page.locator("[name=line1]").fill("1 Sejong-daero");
+        page.getByLabel("Add a gift message").check();
+        page.locator("[name=giftMessage]").fill("Happy birthday");
+        button("Log in").click();
+        button("Email me a login link").click();
+        assertThat(page.getByText("We sent a link to " + email)).isVisible();
+
+        page.evaluate("sessionStorage.clear()");
+        signUpWithLink(email);
+
+        assertThat(page.locator("[name=line1]")).hasValue("1 Sejong-daero");
+        assertThat(page.locator("[name=giftMessage]")).hasValue("Happy birthday");
+        assertThat((String) page.evaluate("JSON.stringify(localStorage)"))
+                .doesNotContain("Sejong", "birthday");
+
+        page.locator("[name=phone]").fill("010-1234-5678");
+        page.locator("[name=postalCode]").fill("1");
+        orderAndPay("250,000 won");
+        assertThat(page.getByText("Not accepted: Post")).isVisible();
+        assertThat(page.locator("main")).not().containsText("postalCode");
+    }
+
+    @Test
     void the_owner_declines_a_strangers_order() {
         var owner = logIn();
         shop.guest(owner.login().email(), shop.newNetwork()).buy(addWine(7), 1);

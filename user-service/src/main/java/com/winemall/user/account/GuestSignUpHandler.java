@@ -9,6 +9,7 @@ import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.NewUser;
 import com.winemall.user.domain.RegisterUsersHandler;
 import com.winemall.user.domain.User;
+import com.winemall.user.email.SubscribeHandler;
 import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.session.NewLogin;
 import com.winemall.user.session.Session;
@@ -33,6 +34,7 @@ public class GuestSignUpHandler implements CommitOwner {
     private final SessionRepository sessions;
     private final ProofOfWorkService proofs;
     private final PasswordHasher passwords;
+    private final SubscribeHandler subscriptions;
     private final GroupCommit<SignUp, Optional<Guest>> commits;
 
     GuestSignUpHandler(
@@ -40,11 +42,13 @@ public class GuestSignUpHandler implements CommitOwner {
             SessionRepository sessions,
             ProofOfWorkService proofs,
             PasswordHasher passwords,
+            SubscribeHandler subscriptions,
             TransactionOperations transaction) {
         this.registerUsers = registerUsers;
         this.sessions = sessions;
         this.proofs = proofs;
         this.passwords = passwords;
+        this.subscriptions = subscriptions;
         this.commits =
                 new GroupCommit<>(
                         "guests", transaction, this::addAll, BATCH_MAX, LINGER, QUEUE_MAX);
@@ -57,8 +61,14 @@ public class GuestSignUpHandler implements CommitOwner {
         var email = new EmailAddress(guest.email());
         var proof = proofs.require(email, guest.proof()).orElse(null);
         var user = NewUser.withoutPassword(email, guest.name(), guest.locale(), passwords);
-        return commits.commit(new SignUp(user, proof, userAgent))
-                .orElseThrow(() -> proofs.proofRequired(email));
+        boolean subscribes = Boolean.TRUE.equals(guest.marketing());
+        var added =
+                commits.commit(new SignUp(user, subscribes, proof, userAgent))
+                        .orElseThrow(() -> proofs.proofRequired(email));
+        if (subscribes) {
+            subscriptions.requestFor(added.user());
+        }
+        return added;
     }
 
     /// Returns no guest for a proof that has been spent before.
@@ -68,6 +78,9 @@ public class GuestSignUpHandler implements CommitOwner {
         for (var signUp : signUps) {
             if (signUp.proof() == null || proofs.trySpend(signUp.proof())) {
                 var user = registerUsers.guest(signUp.user());
+                if (signUp.subscribes()) {
+                    user.requestSubscription();
+                }
                 users.add(Optional.of(user));
                 logins.add(new NewLogin(user.id(), null, signUp.userAgent(), null));
             } else {
@@ -86,5 +99,9 @@ public class GuestSignUpHandler implements CommitOwner {
 
     public record Guest(User user, Session session) {}
 
-    private record SignUp(NewUser user, @Nullable Solution proof, @Nullable String userAgent) {}
+    private record SignUp(
+            NewUser user,
+            boolean subscribes,
+            @Nullable Solution proof,
+            @Nullable String userAgent) {}
 }

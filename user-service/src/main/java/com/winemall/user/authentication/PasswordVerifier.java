@@ -1,5 +1,6 @@
 package com.winemall.user.authentication;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ClientNetwork;
@@ -43,7 +44,14 @@ public class PasswordVerifier {
     ///
     /// @throws ProblemException `BAD_CREDENTIALS` or `LOGIN_LOCKED`
     public VerifiedPassword verify(Caller caller, Secret password, HttpServletRequest request) {
-        var user = users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
+        return verify(caller.id(), password, request);
+    }
+
+    /// Verifies the password of the user whom a login or an emailed link names.
+    ///
+    /// @throws ProblemException `BAD_CREDENTIALS` or `LOGIN_LOCKED`
+    public VerifiedPassword verify(CustomerId id, Secret password, HttpServletRequest request) {
+        var user = users.findOneById(id.value()).orElseThrow(AccountDeletedException::new);
         var client = ClientNetwork.of(request);
         attempts.check(user.email(), client);
         if (!matches(password, user)) {

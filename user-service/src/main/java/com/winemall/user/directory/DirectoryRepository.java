@@ -1,19 +1,15 @@
 package com.winemall.user.directory;
 
-import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-
 import com.winemall.starter.clients.api.user.DirectoryApi.MatchingUsers;
 import com.winemall.starter.clients.api.user.DirectoryApi.UserFilter;
 import com.winemall.starter.database.jdbc.RecordMapper;
+import com.winemall.starter.search.NameSearch;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserRepository;
 import java.text.Normalizer;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -21,9 +17,6 @@ import org.springframework.stereotype.Repository;
 /// Searches and filters users.
 @Repository
 class DirectoryRepository {
-
-    /// The text whose suffixes the index `user_account_search` has.
-    private static final String TEXT = "lower(replace(name, ' ', '') || ' ' || email)";
 
     private static final String EXACT =
             """
@@ -44,20 +37,23 @@ class DirectoryRepository {
         this.users = users;
     }
 
-    /// Returns the users who have each of the words in their name or address. Exact matches come
-    /// first, then the newest.
+    /// Returns the users who have each of the words in their name, email address or imported
+    /// company. Exact matches come first, then the newest.
     List<User> search(String text, int max) {
-        if (text.isBlank()) {
+        var search = new NameSearch(text);
+        if (search.isEmpty()) {
             return List.of();
         }
-        var words =
-                List.of(Normalizer.normalize(text.strip(), Normalizer.Form.NFC).split("\\s+", -1));
+        var whole = Normalizer.normalize(text.strip(), Normalizer.Form.NFC).replaceAll("\\s+", " ");
         // A frequent word has enough matches among the newest users. The index would return them
         // all.
-        var newest = find(NEWEST, words, max);
-        var partial = newest.size() == max ? newest : find(candidates(words.size()), words, max);
+        var newest = find(NEWEST, search, whole, max);
+        var partial =
+                newest.size() == max
+                        ? newest
+                        : find("where " + search.mayMatch("search_text"), search, whole, max);
         var ids =
-                Stream.concat(find(EXACT, words, max).stream(), partial.stream())
+                Stream.concat(find(EXACT, search, whole, max).stream(), partial.stream())
                         .distinct()
                         .limit(max)
                         .toList();
@@ -66,33 +62,20 @@ class DirectoryRepository {
                 .toList();
     }
 
-    private static String candidates(int words) {
-        return IntStream.rangeClosed(1, words)
-                .mapToObj(i -> "containing((:words::text[])[" + i + "])")
-                .collect(
-                        Collectors.joining(
-                                " && ", "where suffixes(" + TEXT + ") @@ (select ", ")"));
-    }
-
     /// `offset 0` keeps PostgreSQL from scanning all users by ID for a rare word.
-    private List<UUID> find(String among, List<String> words, int max) {
+    private List<UUID> find(String among, NameSearch search, String whole, int max) {
         return jdbc.sql(
                         """
-                        select id from (select id, name, email from user_account %s offset 0) as candidate
-                        where %s like all (:patterns::text[])
+                        select id from (select id, search_text from user_account %s offset 0) as candidate
+                        where %s
                         order by id desc limit :max
                         """
-                                .formatted(among, TEXT))
-                .param("words", texts(words, word -> word.toLowerCase(Locale.ROOT)))
-                .param("patterns", texts(words, DirectoryRepository::containing))
-                .param("text", String.join(" ", words))
+                                .formatted(among, search.matches("search_text")))
+                .params(search.parameters())
+                .param("text", whole)
                 .param("max", max)
                 .query(RecordMapper.column(UUID.class))
                 .list();
-    }
-
-    private static String containing(String word) {
-        return "%" + word.toLowerCase(Locale.ROOT).replaceAll("[\\\\%_]", "\\\\$0") + "%";
     }
 
     MatchingUsers matching(UserFilter filter) {

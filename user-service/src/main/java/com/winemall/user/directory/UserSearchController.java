@@ -49,7 +49,9 @@ class UserSearchController implements UserLookupApi {
             summary = "Search users",
             description =
                     """
-                    Returns up to 20 users whose name or email address contains every word of `q`.
+                    Returns up to 20 users whose name, email address or imported company contains
+                    every word of `q`. Capitals, accents and punctuation are ignored, and `ue`
+                    matches `ü`.
                     """)
     @RolesAllowed("SUPPORT")
     @GetMapping("/api/users/search")
@@ -77,6 +79,6 @@ class UserSearchController implements UserLookupApi {
                 .toList();
     }
 
-    /// @param q the words that the name or email address must contain
+    /// @param q the words that the name, email address or company must contain
     record UserSearch(@NotBlank @Size(max = 200) String q) {}
 }

@@ -36,6 +36,7 @@ public class ImportedUserRepository {
                             column("email", "text", User::email),
                             column("email_confirmed", "boolean", User::emailConfirmed),
                             column("name", "text", User::name),
+                            column("search_text", "text", User::searchText),
                             column("password_hash", "text", User::passwordHash),
                             column("locale", "text", it -> it.locale().code()),
                             column("locale_chosen", "boolean", User::isLocaleChosen),

@@ -7,6 +7,7 @@ import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.starter.clients.api.user.ImportedAddress;
 import com.winemall.starter.clients.api.user.Profile;
 import com.winemall.starter.database.jpa.EntityWithAssignedId;
+import com.winemall.starter.search.NameSearch;
 import com.winemall.tokens.AccountPeriod;
 import com.winemall.tokens.Grade;
 import com.winemall.tokens.Role;
@@ -19,6 +20,8 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
+import jakarta.persistence.PrePersist;
+import jakarta.persistence.PreUpdate;
 import jakarta.persistence.Table;
 import jakarta.persistence.Version;
 import java.time.Instant;
@@ -114,6 +117,13 @@ public final class User extends EntityWithAssignedId<UUID> {
     private boolean beganWithLink;
     private boolean guest;
     private int emailCorrections;
+
+    private boolean subscriptionRequested;
+
+    /// The stored [#searchText()].
+    @SuppressWarnings("UnusedVariable")
+    private @Nullable String searchText;
+
     @Embedded private @Nullable MarketingChoice marketing;
     @Embedded private @Nullable ConsentStatement consentStatement;
 
@@ -159,6 +169,18 @@ public final class User extends EntityWithAssignedId<UUID> {
 
     public String name() {
         return name;
+    }
+
+    /// The second line of an imported address has the company.
+    String searchText() {
+        return NameSearch.textOf(
+                name, email, importedAddress == null ? null : importedAddress.line2());
+    }
+
+    @PrePersist
+    @PreUpdate
+    void updateSearchText() {
+        searchText = searchText();
     }
 
     public String passwordHash() {
@@ -386,6 +408,16 @@ public final class User extends EntityWithAssignedId<UUID> {
     public void correctEmail(EmailAddress corrected, boolean byStaff) {
         email = corrected.value();
         emailCorrections += byStaff ? 0 : 1;
+    }
+
+    /// Whether a guest asked for marketing emails at the checkout. That is no consent, which only
+    /// the mailbox's owner can give.
+    public boolean hasRequestedSubscription() {
+        return subscriptionRequested;
+    }
+
+    public void requestSubscription() {
+        subscriptionRequested = true;
     }
 
     public void markBeganWithLink() {

@@ -121,19 +121,38 @@ class ConfirmEmailController {
             description =
                     """
                     Takes the token from the `/confirm?token=` link emailed after sign-up or an
-                    email change. Returns `LOGIN_REQUIRED` without the access token of the account
-                    that requested the link. Other unconfirmed accounts with the address become
+                    email change. Returns `LOGIN_REQUIRED` without the access token or the
+                    `password` of the account that requested the link. That response has
+                    `askForPassword: true` for a new address, which cannot log in yet.
+                    Other unconfirmed accounts with the address become
                     guests. If the address only subscribes to the mailing list, the account inherits
                     its consent and groups. Returns `EMAIL_TAKEN` if another account has confirmed the same
                     mailbox (`a+x@` counts as `a@`). Until confirmation, sale entries, coupon claims
                     and backorders are rejected with `EMAIL_NOT_CONFIRMED`.
                     """)
     @PermitAll
-    @ProblemCodes({"400 INVALID_LINK", "403 LOGIN_REQUIRED", "409 EMAIL_TAKEN"})
+    @ProblemCodes({
+        "400 INVALID_LINK",
+        "401 BAD_CREDENTIALS",
+        "403 ACCOUNT_BLOCKED",
+        "403 LOGIN_REQUIRED",
+        "409 EMAIL_TAKEN",
+        "429 LOGIN_LOCKED"
+    })
     @PostMapping("/confirmations")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void confirmEmail(@Nullable Caller caller, @Valid @RequestBody Confirmation body) {
-        confirmEmail.confirm(body.token(), caller == null ? null : caller.id());
+    void confirmEmail(
+            @Nullable Caller caller,
+            @Valid @RequestBody Confirmation body,
+            HttpServletRequest request) {
+        var token = body.token();
+        if (body.password() == null) {
+            confirmEmail.confirm(token, caller == null ? null : caller.id());
+        } else {
+            confirmEmail.confirm(
+                    token,
+                    verifier.verify(confirmEmail.requesterOf(token), body.password(), request));
+        }
     }
 
     /// A request to change the email address.
@@ -148,5 +167,7 @@ class ConfirmEmailController {
     /// A request to confirm an email address.
     ///
     /// @param token the token from the emailed link
-    record Confirmation(@NotNull Secret token) {}
+    /// @param password the password of the account that requested the link, in place of its login
+    record Confirmation(
+            @NotNull Secret token, @Nullable @PasswordLength(min = 1) Secret password) {}
 }

@@ -4,6 +4,8 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
+import com.winemall.user.authentication.PasswordVerifier;
+import com.winemall.user.authentication.VerifiedPassword;
 import com.winemall.user.domain.AccountDeletedException;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.EmailAddressLockRepository;
@@ -12,9 +14,11 @@ import com.winemall.user.domain.FormerMailboxRepository;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserEventPublisher;
 import com.winemall.user.domain.UserRepository;
+import com.winemall.user.email.EmailTokenRepository.EmailToken;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +40,7 @@ public class ConfirmEmailHandler {
     private final UserEventPublisher events;
     private final Clock clock;
     private final ReplaceAccountHandler replaceAccount;
+    private final PasswordVerifier verifier;
 
     ConfirmEmailHandler(
             UserRepository users,
@@ -44,7 +49,8 @@ public class ConfirmEmailHandler {
             FormerMailboxRepository mailboxes,
             UserEventPublisher events,
             Clock clock,
-            ReplaceAccountHandler replaceAccount) {
+            ReplaceAccountHandler replaceAccount,
+            PasswordVerifier verifier) {
         this.users = users;
         this.emailLocks = emailLocks;
         this.tokens = tokens;
@@ -52,6 +58,7 @@ public class ConfirmEmailHandler {
         this.events = events;
         this.clock = clock;
         this.replaceAccount = replaceAccount;
+        this.verifier = verifier;
     }
 
     /// Confirms the address of a link. This takes both the link and the login, because a stranger
@@ -61,18 +68,41 @@ public class ConfirmEmailHandler {
     /// @throws ProblemException `INVALID_LINK`, `LOGIN_REQUIRED`, or `EMAIL_TAKEN` if the address
     ///   or its mailbox has another owner
     void confirm(Secret token, @Nullable CustomerId caller) {
-        var link = tokens.find(token, Purpose.CONFIRM_EMAIL).orElseThrow(InvalidLinkException::new);
+        var link = linkOf(token);
         if (caller == null || !caller.value().equals(link.customerId())) {
-            throw new ProblemException(
-                    UserProblem.LOGIN_REQUIRED, "Log in to the account that requested this link");
+            throw loginRequired(link);
         }
-        var user =
-                users.findLockedById(link.customerId()).orElseThrow(AccountDeletedException::new);
-        // The account may have been replaced before this request got the lock.
-        if (tokens.find(token, Purpose.CONFIRM_EMAIL).isEmpty()) {
-            throw new InvalidLinkException();
-        }
-        confirm(user, new EmailAddress(link.email()));
+        confirm(
+                token,
+                users.findLockedById(link.customerId()).orElseThrow(AccountDeletedException::new));
+    }
+
+    /// Takes the password of the [requester][#requesterOf] in place of a login.
+    void confirm(Secret token, VerifiedPassword requester) {
+        confirm(token, verifier.lock(requester));
+    }
+
+    /// @throws ProblemException `INVALID_LINK`
+    CustomerId requesterOf(Secret token) {
+        return new CustomerId(linkOf(token).customerId());
+    }
+
+    /// Reads the link again, because the account may have been replaced before it was locked.
+    private void confirm(Secret token, User locked) {
+        confirm(locked, new EmailAddress(linkOf(token).email()));
+    }
+
+    private EmailToken linkOf(Secret token) {
+        return tokens.find(token, Purpose.CONFIRM_EMAIL).orElseThrow(InvalidLinkException::new);
+    }
+
+    /// A new address cannot log in yet, so its owner is asked for the password alone.
+    private ProblemException loginRequired(EmailToken link) {
+        var user = users.findOneById(link.customerId()).orElseThrow(InvalidLinkException::new);
+        return new ProblemException(
+                UserProblem.LOGIN_REQUIRED,
+                "Log in to the account that requested this link, or send its password",
+                Map.of("askForPassword", user.hasPassword() && !user.email().equals(link.email())));
     }
 
     /// Confirms an address whose ownership another emailed link has proved. If another account has

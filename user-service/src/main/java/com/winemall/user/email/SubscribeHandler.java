@@ -3,6 +3,7 @@ package com.winemall.user.email;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.SaleId;
 import com.winemall.starter.secret.Secret;
+import com.winemall.starter.web.RetryLaterException;
 import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.MarketingChoice;
@@ -13,6 +14,8 @@ import com.winemall.user.domain.UserRepository;
 import com.winemall.user.password.PasswordHasher;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -21,7 +24,9 @@ import org.springframework.transaction.annotation.Transactional;
 /// session, and confirms no account's address (ADR 113).
 @Component
 @Transactional
-class SubscribeHandler {
+public class SubscribeHandler {
+
+    private static final Logger log = LoggerFactory.getLogger(SubscribeHandler.class);
 
     private static final int NAME_LENGTH_MAX = 100;
 
@@ -52,6 +57,19 @@ class SubscribeHandler {
 
     void request(EmailAddress email, Language language, @Nullable UUID saleId) {
         links.sendSubscriptionLink(email, language, saleId);
+    }
+
+    /// Sends the link to a guest's address. The limit of the client's network must not stop a
+    /// checkout or a correction, so it only withholds the link.
+    public void requestFor(User guest) {
+        try {
+            request(new EmailAddress(guest.email()), guest.locale(), null);
+        } catch (RetryLaterException e) {
+            log.atInfo()
+                    .addKeyValue("customerId", guest.id())
+                    .addKeyValue("reason", e.problem().code())
+                    .log("subscription link not sent");
+        }
     }
 
     /// @param language the language of the emails if the address has no account

@@ -12,6 +12,7 @@ import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.UserEventPublisher;
 import com.winemall.user.domain.UserNotFoundException;
 import com.winemall.user.domain.UserRepository;
+import com.winemall.user.email.SubscribeHandler;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;
@@ -31,10 +32,13 @@ class GuestEmailController {
 
     private final UserRepository users;
     private final UserEventPublisher events;
+    private final SubscribeHandler subscriptions;
 
-    GuestEmailController(UserRepository users, UserEventPublisher events) {
+    GuestEmailController(
+            UserRepository users, UserEventPublisher events, SubscribeHandler subscriptions) {
         this.users = users;
         this.events = events;
+        this.subscriptions = subscriptions;
     }
 
     /// @param id the guest's customer ID
@@ -46,6 +50,7 @@ class GuestEmailController {
                     all of the guest's orders: their confirmations and invoices are sent again, and
                     their pick-up codes are replaced. An order that the old address's owner has
                     claimed returns to the guest with its delivery address, unless it has shipped.
+                    A guest who signed up with `marketing` gets a new subscription link.
                     Any address is accepted. Sending the current address changes nothing, so a retry
                     is safe.
                     """)
@@ -72,6 +77,9 @@ class GuestEmailController {
         }
         guest.correctEmail(new EmailAddress(body.email()), byStaff);
         events.publishEmailCorrection(users.saveAndFlush(guest));
+        if (guest.hasRequestedSubscription()) {
+            subscriptions.requestFor(guest);
+        }
         SecurityLog.about(guest.id()).addKeyValue("by", caller.id()).log("guest email corrected");
         return guest.profile();
     }

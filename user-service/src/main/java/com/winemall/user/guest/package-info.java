@@ -1,6 +1,6 @@
 /// A guest's lifecycle after checkout: email correction, the lookup for claiming orders, and
 /// deletion.
-@ApplicationModule(allowedDependencies = {"deletion", "domain", "session"})
+@ApplicationModule(allowedDependencies = {"deletion", "domain", "email", "session"})
 @NullMarked
 package com.winemall.user.guest;
 

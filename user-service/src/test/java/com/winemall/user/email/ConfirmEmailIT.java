@@ -209,6 +209,28 @@ class ConfirmEmailIT {
     }
 
     @Test
+    void a_new_address_is_confirmed_without_a_login_by_the_password_of_its_account() {
+        var user = api.aUser();
+        var email = Api.anAddress();
+        var path = "/api/users/confirmations";
+        var signUp = api.post(path, Map.of("token", events.tokens(user.id()).getLast()));
+        changeEmail(user, email, PASSWORD);
+        var token = events.tokens(user.id()).getLast();
+
+        var asked = api.post(path, Map.of("token", token));
+        var guessed = api.post(path, Map.of("token", token, "password", "another password"));
+
+        assertThat(signUp.json().required("askForPassword").asBoolean()).isFalse();
+        assertThat(asked.outcome()).isEqualTo("403 LOGIN_REQUIRED");
+        assertThat(asked.json().required("askForPassword").asBoolean()).isTrue();
+        assertThat(guessed.outcome()).isEqualTo("401 BAD_CREDENTIALS");
+        assertThat(api.login(email, PASSWORD).outcome()).isEqualTo("401 BAD_CREDENTIALS");
+        assertThat(api.post(path, Map.of("token", token, "password", PASSWORD)).status())
+                .isEqualTo(204);
+        assertThat(api.login(email, PASSWORD).status()).isEqualTo(200);
+    }
+
+    @Test
     void a_new_address_needs_the_password_and_must_be_valid() {
         var user = api.aUser();
 

@@ -43,6 +43,12 @@ final class Browser {
         return post("/guest", Map.of("email", email, "name", "Guest", "locale", "en"));
     }
 
+    Response signUpAsSubscribingGuest(String email) {
+        return post(
+                "/guest",
+                Map.of("email", email, "name", "Guest", "locale", "en", "marketing", true));
+    }
+
     Response logInWithLink(String token) {
         return post("/login-link", Map.of("token", token));
     }

@@ -257,6 +257,28 @@ class GuestIT {
     }
 
     @Test
+    void a_request_for_the_newsletter_follows_a_corrected_address() {
+        owner.signUpAsSubscribingGuest("typo" + email);
+        stranger.signUpAsGuest("typo" + email);
+
+        api.put(
+                "/api/users/" + stranger.me().text("id") + "/guest-email",
+                Map.of("email", "other" + email),
+                stranger.bearer());
+        api.put(
+                "/api/users/" + owner.me().text("id") + "/guest-email",
+                Map.of("email", email),
+                owner.bearer());
+
+        assertThat(events.subscriptionTokens("typo" + email, 1)).hasSize(1);
+        api.put(
+                "/api/auth/subscriptions",
+                Map.of("token", events.subscriptionTokens(email, 1).getFirst()));
+        assertThat(api.profileOf(email).has("marketingConsentAt")).isTrue();
+        assertThat(events.subscriptionTokens("other" + email, 0)).isEmpty();
+    }
+
+    @Test
     void staff_cannot_change_the_address_of_an_account() {
         var account = api.aUser(email);
 

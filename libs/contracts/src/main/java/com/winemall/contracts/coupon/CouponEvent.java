@@ -59,4 +59,13 @@ public sealed interface CouponEvent extends Message {
             boolean closed,
             Instant at)
             implements CouponEvent {}
+
+    /// Staff have revoked a user's coupon. No later event about the claim follows.
+    record CouponRevoked(
+            CampaignId campaignId,
+            CustomerId customerId,
+            long version,
+            String campaignName,
+            Instant at)
+            implements CouponEvent {}
 }

@@ -66,6 +66,10 @@ import org.jspecify.annotations.Nullable;
 final class Timeline {
 
     private final Saga saga;
+
+    /// Whether the order cost nothing, so that no payment took place.
+    private final boolean isFree;
+
     private final TimelineTexts texts;
     private final List<TimelineEntry> entries = new ArrayList<>();
 
@@ -87,15 +91,26 @@ final class Timeline {
     private boolean hasReleaseEntry;
     private boolean hasCouponReturnEntry;
 
-    private Timeline(Saga saga, TimelineTexts texts) {
+    private Timeline(Saga saga, boolean isFree, TimelineTexts texts) {
+        this.isFree = isFree;
         this.saga = saga;
         this.texts = texts;
     }
 
     static List<TimelineEntry> of(Saga saga, List<LogEntry> log, TimelineTexts texts) {
-        var timeline = new Timeline(saga, texts);
+        var timeline = new Timeline(saga, totalOf(saga, log) == 0, texts);
         chronological(log).forEach(timeline::add);
         return timeline.entries;
+    }
+
+    /// The payment has the final total, because a delivery may be chosen after the saga's pricing.
+    private static long totalOf(Saga saga, List<LogEntry> log) {
+        for (var entry : log.reversed()) {
+            if (entry.message() instanceof OrderPaid paid) {
+                return paid.total();
+            }
+        }
+        return saga.total();
     }
 
     /// Moves each republished event to its time. The other entries keep their order, which is more
@@ -212,6 +227,7 @@ final class Timeline {
         switch (event) {
             case PaymentExtended it -> append(TimelineCode.PAYMENT_EXTENDED, it.paymentDueAt());
             case PaymentPageOpened _, PaymentRequestRevised _, OrderUpdated _ -> {}
+            case PaymentAuthorized _ when isFree -> {}
             case PaymentAuthorized _ -> {
                 wasAuthorized = true;
                 append(
@@ -221,11 +237,15 @@ final class Timeline {
             }
             case OrderPaid it -> {
                 paid = it.total();
-                append(
-                        isOffline
-                                ? TimelineCode.OFFLINE_PAYMENT_COMPLETED
-                                : TimelineCode.PAYMENT_CAPTURED,
-                        it.total());
+                if (isFree) {
+                    append(TimelineCode.NOTHING_TO_PAY);
+                } else {
+                    append(
+                            isOffline
+                                    ? TimelineCode.OFFLINE_PAYMENT_COMPLETED
+                                    : TimelineCode.PAYMENT_CAPTURED,
+                            it.total());
+                }
                 if (it.purchase().replaces() != null) {
                     append(TimelineCode.ORDER_IS_REPLACEMENT);
                 }

@@ -204,6 +204,34 @@ class TimelineIT {
     }
 
     @Test
+    void a_free_order_mentions_no_bank_and_no_payment() {
+        var order = mall.bringTo(SagaState.CHECK_STOCK, mall.anOrderWithCoupon());
+        mall.reply(mall.reserved(order));
+        mall.awaitCommand(order, RedeemCoupon.class);
+        mall.reply(redeemed(order, 60_000));
+        mall.awaitOutcome(order, OrderCompleted.class);
+        mall.publish(mall.authorized(order));
+        mall.awaitCommand(order, CommitStock.class);
+        mall.reply(committed(order));
+        mall.awaitOutcome(order, OrderStockCommitted.class);
+        var purchase = mall.paid(order).purchase();
+        mall.publish(
+                new OrderPaid(
+                        order.orderId(), 4, order.customerId(), 2, 0, clock.instant(), purchase));
+
+        assertThat(timeline(order, 5))
+                .containsExactly(
+                        PLACED,
+                        line("CHECK_STOCK", "DONE", "2 bottles are reserved for you."),
+                        line("APPLY_COUPON", "DONE", "Your promo code saves you 60,000 won."),
+                        COMMITTED,
+                        line(
+                                "PAYMENT",
+                                "DONE",
+                                "Your order is confirmed. There is nothing to pay."));
+    }
+
+    @Test
     void a_corrected_shipment() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         mall.publish(mall.paid(order));
@@ -530,7 +558,7 @@ class TimelineIT {
         "UNKNOWN, This promo code does not exist.",
         "NOT_OWNER, This promo code belongs to another customer.",
         "USED, This promo code has already been used.",
-        "EXPIRED, This promo code has expired.",
+        "EXPIRED, This promo code is no longer valid.",
         "NOT_YET_VALID, This promo code is not valid yet.",
         "BELOW_MINIMUM, The order is below the minimum amount for this promo code."
     })

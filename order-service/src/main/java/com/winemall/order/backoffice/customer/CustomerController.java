@@ -11,6 +11,7 @@ import jakarta.validation.constraints.Size;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -43,8 +44,9 @@ class CustomerController {
             summary = "Search customers by delivery details",
             description =
                     """
-                    Returns up to 20 customers that match part of a recipient's name, or the last 4
-                    to 8 digits of a phone number. Returns 503 if user-service is unavailable.
+                    Returns up to 20 customers that match parts of a recipient's name or a billed
+                    company, or the last 4 to 8 digits of a phone number. Capitals, accents and
+                    punctuation are ignored, and `ue` matches `ü`. Returns 503 if user-service is unavailable.
                     """)
     @RolesAllowed("SUPPORT")
     @GetMapping
@@ -63,7 +65,8 @@ class CustomerController {
                                                 user.name(),
                                                 user.email(),
                                                 it.name(),
-                                                it.phone())))
+                                                it.phone(),
+                                                it.company())))
                 .toList();
     }
 
@@ -88,7 +91,7 @@ class CustomerController {
 
     /// The customer search parameters.
     ///
-    /// @param q a phone number, or part of a recipient's name
+    /// @param q a phone number, or parts of a recipient's name or a company
     record CustomerSearch(@NotBlank @Size(max = 200) String q) {}
 
     /// A customer found by delivery details.
@@ -96,8 +99,14 @@ class CustomerController {
     /// @param id the customer ID
     /// @param name the customer's name
     /// @param email the customer's email address
-    /// @param recipient the recipient of the most recent matching delivery
-    /// @param phone the phone number of the most recent matching delivery
+    /// @param recipient the recipient of the most recent matching order; empty for a pick-up
+    /// @param phone the phone number of that delivery; empty if it has none
+    /// @param company the company that the order is billed to, if any
     record FoundCustomer(
-            CustomerId id, String name, String email, String recipient, String phone) {}
+            CustomerId id,
+            String name,
+            String email,
+            String recipient,
+            String phone,
+            @Nullable String company) {}
 }

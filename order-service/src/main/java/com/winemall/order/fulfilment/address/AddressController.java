@@ -60,7 +60,7 @@ class AddressController {
     @RolesAllowed("CUSTOMER")
     @GetMapping("/api/addresses")
     List<RecentAddress> recent(Caller caller) {
-        return savedChoices.of(caller.id()).addresses();
+        return savedChoices.of(caller.id(), caller.name()).addresses();
     }
 
     /// @param id the ID from the list of recent addresses

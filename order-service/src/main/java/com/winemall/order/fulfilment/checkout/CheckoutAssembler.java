@@ -49,14 +49,18 @@ public class CheckoutAssembler {
     /// all customers.
     ///
     /// @param groups returns the groups in a customer's access token
+    /// @param names returns the name in that token
     public List<OrderCheckout> assemble(
-            List<Order> orders, Function<CustomerId, Set<CustomerGroupId>> groups) {
+            List<Order> orders,
+            Function<CustomerId, Set<CustomerGroupId>> groups,
+            Function<CustomerId, String> names) {
         var saved =
                 savedChoices.ofAll(
                         orders.stream()
                                 .filter(it -> it.fulfilment() == null)
                                 .map(Order::customerId)
-                                .collect(Collectors.toSet()));
+                                .collect(Collectors.toSet()),
+                        names);
         return orders.stream()
                 .map(it ->
                         checkoutOf(

@@ -41,7 +41,7 @@ class CheckoutController {
     @RolesAllowed("CUSTOMER")
     @GetMapping("/api/orders/saved-choices")
     SavedChoices findSavedChoices(Caller caller) {
-        return savedChoices.of(caller.id());
+        return savedChoices.of(caller.id(), caller.name());
     }
 
     /// @param id the order ID
@@ -58,6 +58,8 @@ class CheckoutController {
     @GetMapping("/api/orders/{id}/checkout")
     OrderCheckout findCheckout(Caller caller, @PathVariable UUID id) {
         var order = OrderAccess.asCustomer(orders, caller, id);
-        return checkouts.assemble(List.of(order), _ -> caller.groups()).getFirst();
+        return checkouts
+                .assemble(List.of(order), _ -> caller.groups(), _ -> caller.name())
+                .getFirst();
     }
 }

@@ -10,8 +10,8 @@ import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Keeps the read models `ordered_title` and `customer_spending` up to date. It follows the change
-/// feed, so a checkout never waits for it (ADR 36).
+/// Keeps the read models `ordered_title`, `order_recipient` and `customer_spending` up to date. It
+/// follows the change feed, so a checkout never waits for it (ADR 36).
 @Component
 class OrderProjectionJob implements PollingJob {
 
@@ -59,11 +59,31 @@ class OrderProjectionJob implements PollingJob {
         }
         var orders = read.stream().map(ChangeNumberRepository.Change::orderId).distinct().toList();
         addTitles(orders);
+        updateRecipients(orders);
         buyers.updateSpendingFor(orders);
         jdbc.sql("update projection_cursor set change_number = ?")
                 .param(read.getLast().number())
                 .update();
         return read.size();
+    }
+
+    private void updateRecipients(List<OrderId> orders) {
+        jdbc.sql(
+                        """
+                        with changed as (
+                            select id, fulfilment #>> '{address,recipient}' as name from customer_order
+                            where id = any(array(select unnest(:ids::uuid[])))
+                        ), removed as (
+                            delete from order_recipient
+                            where order_id = any(array(select id from changed where name is null))
+                        )
+                        insert into order_recipient (order_id, name)
+                        select id, name from changed where name is not null
+                        on conflict (order_id) do update set name = excluded.name, search_text = null
+                        where order_recipient.name <> excluded.name
+                        """)
+                .param("ids", texts(orders, OrderId::value))
+                .update();
     }
 
     private void addTitles(List<OrderId> orders) {

@@ -28,5 +28,8 @@ public record SavedChoices(
     /// @param id the ID of the most recent order with this address
     /// @param address the delivery address
     /// @param note the delivery instructions on that order
-    public record RecentAddress(OrderId id, Fulfilment.Address address, @Nullable String note) {}
+    /// @param own whether the recipient is the customer. Preselect only such an address, because
+    ///   any other parcel was a gift.
+    public record RecentAddress(
+            OrderId id, Fulfilment.Address address, @Nullable String note, boolean own) {}
 }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -37,12 +38,15 @@ public class SavedChoicesRepository {
     }
 
     /// Returns an entry for each customer, with one query for all.
-    public Map<CustomerId, SavedChoices> ofAll(Set<CustomerId> customers) {
+    ///
+    /// @param names returns a customer's name
+    public Map<CustomerId, SavedChoices> ofAll(
+            Set<CustomerId> customers, Function<CustomerId, String> names) {
         if (customers.isEmpty()) {
             return Map.of();
         }
         Map<CustomerId, History> histories = new HashMap<>();
-        customers.forEach(customer -> histories.put(customer, new History()));
+        customers.forEach(customer -> histories.put(customer, new History(names.apply(customer))));
         jdbc.sql(
                         """
                         select customer, id, fulfilment, confirmed_age,
@@ -110,10 +114,16 @@ public class SavedChoicesRepository {
         /// Keyed by the address's JSON, so that a repeated address is not parsed again.
         private final Map<String, RecentAddress> addresses = new LinkedHashMap<>();
 
+        private final String customerName;
+
         private @Nullable Fulfilment fulfilment;
         private @Nullable PaymentMethod method;
         private int confirmedAge;
         private @Nullable OrderId unpaid;
+
+        History(String customerName) {
+            this.customerName = customerName;
+        }
 
         void addOlder(ResultSet row) throws SQLException {
             var id = new OrderId(row.getObject("id", UUID.class));
@@ -130,7 +140,8 @@ public class SavedChoicesRepository {
             if (json != null && addresses.size() < ADDRESSES_MAX && !addresses.containsKey(json)) {
                 var delivery = Objects.requireNonNull(OrderRowMapper.fulfilment(row));
                 var address = Objects.requireNonNull(delivery.address());
-                addresses.put(json, new RecentAddress(id, address, delivery.note()));
+                boolean isOwn = RecipientRules.isCustomer(address.recipient(), customerName);
+                addresses.put(json, new RecentAddress(id, address, delivery.note(), isOwn));
             }
         }
 
@@ -145,7 +156,7 @@ public class SavedChoicesRepository {
         }
     }
 
-    public SavedChoices of(CustomerId customer) {
-        return Objects.requireNonNull(ofAll(Set.of(customer)).get(customer));
+    public SavedChoices of(CustomerId customer, String name) {
+        return Objects.requireNonNull(ofAll(Set.of(customer), _ -> name).get(customer));
     }
 }

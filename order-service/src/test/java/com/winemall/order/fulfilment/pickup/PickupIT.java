@@ -17,6 +17,7 @@ import com.winemall.order.TestResponse;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -253,6 +254,21 @@ class PickupIT {
     private List<String> found(String text) {
         var path = "/api/orders?scope=all&q=" + URLEncoder.encode(text, StandardCharsets.UTF_8);
         return staff.get(path).expect(200).values("id");
+    }
+
+    @Test
+    void only_an_address_in_the_customers_name_is_their_own() {
+        var buyer = shop.newCustomer();
+        var order =
+                """
+                {"lines":[{"productId":"%s","quantity":1}],"fulfilment":{"type":"DELIVERY","address":{
+                 "recipient":"%s","phone":"010-1234-5678","postalCode":"04524","line1":"1 Sejong-daero"}}}
+                """;
+        buyer.post("/api/orders", order.formatted(UUID.randomUUID(), "Dr. TESTER")).expect(202);
+        buyer.post("/api/orders", order.formatted(UUID.randomUUID(), "Lee Jun")).expect(202);
+
+        assertThat(earlier(buyer, "recipient")).containsExactly("Lee Jun", "Dr. TESTER");
+        assertThat(earlier(buyer, "own")).containsExactly("false", "true");
     }
 
     private List<String> earlier(Client of, String field) {

@@ -5,10 +5,9 @@ import com.winemall.product.imports.sheet.ImportRemark;
 import com.winemall.product.imports.sheet.KnownWines;
 import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.product.imports.sheet.RemarkedRow;
-import com.winemall.product.wine.Translations;
+import com.winemall.product.wine.FoodInformation;
 import com.winemall.product.wine.WineStatus;
 import com.winemall.product.wine.WineType;
-import com.winemall.settings.law.ConsumerLaw;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -81,34 +80,18 @@ public record PlannedRow(
                                                 && it.code() == ImportRemark.Code.INFERRED));
     }
 
-    /// The console applies the same rule to single wines, in `FoodNotice.tsx`.
     boolean lacksFoodInformation() {
-        if (after("type").equals(WineType.GOODS.name())) {
-            return false;
-        }
         var status = after(ProductSheet.STATUS);
         if (step == null || !(status.isEmpty() || status.equals(WineStatus.PUBLISHED.name()))) {
             return false;
         }
         var vintage = after("vintage");
-        boolean isRecent =
-                after("nonVintage").equals("true")
-                        || (vintage.matches("[0-9]{4}")
-                                && Integer.parseInt(vintage)
-                                        >= ConsumerLaw.FIRST_VINTAGE_WITH_INGREDIENTS);
-        return Stream.of("allergens", "abv", "responsibleBusiness").anyMatch(this::isMissing)
-                || (isRecent
-                        && Stream.of(
-                                        "ingredients",
-                                        "energyKj",
-                                        "energyKcal",
-                                        "carbohydrate",
-                                        "sugars")
-                                .anyMatch(this::isMissing));
-    }
-
-    private boolean isMissing(String field) {
-        return Translations.namesOf(field).stream().allMatch(name -> after(name).isBlank());
+        return !FoodInformation.missing(
+                        after("type").equals(WineType.GOODS.name()),
+                        vintage.matches("[0-9]{4}") ? Integer.valueOf(vintage) : null,
+                        after("nonVintage").equals("true"),
+                        field -> !after(field).isBlank())
+                .isEmpty();
     }
 
     public enum Outcome {

@@ -111,6 +111,26 @@ class CouponsIT extends Journey {
                 .isEqualTo("WAITLISTED");
     }
 
+    @Test
+    void a_customer_is_emailed_when_staff_revoke_a_coupon() {
+        var campaign = merchant.startCampaign(1, DISCOUNT, Map.of());
+        var shopper = shop.newShoppers(1).getFirst();
+        shopper.claim(campaign).expect(201);
+
+        merchant.post(
+                "/api/coupon-campaigns/" + campaign + "/close",
+                Map.of("reason", "Leaked", "revoke", true));
+
+        shopper.awaitEmails("COUPON_REVOKED");
+        assertThat(
+                        shopper.login()
+                                .get("/api/coupons")
+                                .body()
+                                .requiredAt("/content/0/revoked")
+                                .asBoolean())
+                .isTrue();
+    }
+
     /// Claims a coupon of a new campaign, and returns it as a field of an order.
     private Map<String, String> couponOf(Shopper shopper, Map<String, ?> terms) {
         var claim = shopper.claim(merchant.startCampaign(1, DISCOUNT, terms)).expect(201);
