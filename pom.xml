@@ -97,12 +97,8 @@
     <!-- The newest whose core resolves from every Maven mirror we build with. -->
     <spring-modulith.version>2.1.1</spring-modulith.version>
 
-    <!-- The frontend's libraries. Maven bundles them without npm, so marked, uPlot and esbuild are the newest Maven artifacts, which trail npm's releases. -->
-    <luxon.version>3.7.2</luxon.version>
-    <marked.version>18.4.1</marked.version>
+    <!-- the frontend and its tests -->
     <icu4j.version>79.1</icu4j.version>
-    <uplot.version>1.6.30</uplot.version>
-    <esbuild-java-native-deps.version>2.1.2</esbuild-java-native-deps.version>
     <playwright.version>1.66.1</playwright.version>
     <axe-core.version>4.11.3</axe-core.version>
 

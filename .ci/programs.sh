@@ -29,7 +29,7 @@ provide() {
     kubectl) has kubectl || from_conda kubernetes-client=1.34 kubectl ;;
     moto) has moto_server || from_conda moto=5.1 moto_server ;;
     # The documented configuration includes files from /etc/nginx, so this package is really installed.
-    nginx | npm | openssl) has "$1" || install_packages "$1" ;;
+    nginx | openssl) has "$1" || install_packages "$1" ;;
     osv-scanner) has osv-scanner || from_conda osv-scanner=2 osv-scanner ;;
     # These programs reject a server that is newer than they are.
     postgresql-client)

@@ -15,16 +15,12 @@ updates:
         patterns:
           - "org.springframework*"
           - "org.springdoc:*"
-      frontend-libraries:
-        patterns:
-          - "org.webjars.npm:*"
       maven:
         patterns:
           - "*"
         exclude-patterns:
           - "org.springframework*"
           - "org.springdoc:*"
-          - "org.webjars.npm:*"
         update-types: [minor, patch]
 
   - package-ecosystem: npm
@@ -36,15 +32,6 @@ updates:
       interval: weekly
     cooldown:
       default-days: 7
-    # These must match their WebJars, which are published later, so the Maven group "frontend-libraries" proposes them.
-    # Unlike a plain name, a list of update types leaves security updates on.
-    ignore:
-      - dependency-name: luxon
-        update-types: ["version-update:semver-major", "version-update:semver-minor", "version-update:semver-patch"]
-      - dependency-name: marked
-        update-types: ["version-update:semver-major", "version-update:semver-minor", "version-update:semver-patch"]
-      - dependency-name: uplot
-        update-types: ["version-update:semver-major", "version-update:semver-minor", "version-update:semver-patch"]
     groups:
       npm:
         patterns:

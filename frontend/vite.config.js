@@ -1,79 +1,76 @@
-/** Vite serves `npm run dev` and `npm test`. The production bundle is built by `pom.xml`. */
-import { spawnSync } from "node:child_process";
+import { cpSync, globSync, rmSync, writeFileSync } from "node:fs";
 import { defineConfig } from "vitest/config";
+import { devServer } from "./src/main/build/devServer.js";
+import { licences } from "./src/main/build/licences.js";
 
-const MALL = process.env.MALL_URL ?? "http://localhost:8080";
+const SOURCES = "src/main/web";
 
-/** Vite answers below this path, and the mall answers everything else. */
-const BASE = "/vite/";
+/** The gateway's `Bundle` reads this directory. */
+const BUNDLE = "target/bundle";
 
-const ENTRY_POINT = /<script type="module" src="\/assets\/(\w+)-[^>]*><\/script>/;
-const BUNDLED_FILES = /<link [^>]*href="\/assets\/[^>]*>/g;
+/** The local mall serves this page, which is never shipped in an image. */
+const FAULTS = "target/faults";
 
-/**
- * Serves the gateway's own documents, which carry the shop's settings and the preloaded answers,
- * with the sources in place of the bundle. Their Content-Security-Policy is left out, because Vite
- * adds styles inline.
- */
-async function serveDocument({ method, url, headers }, response, next) {
-  const { accept = "", cookie = "", "accept-language": languages = "" } = headers;
-  if (method !== "GET" || !accept.includes("text/html") || url.startsWith("/api/")) return next();
-  // This is the address that Vite prints.
-  if (url === BASE) return response.writeHead(302, { Location: "/" }).end();
+/** Each app is built by itself, or the code that they share would be cut into many small files. */
+const app = (name, source) => ({
+  consumer: "client",
+  build: {
+    outDir: BUNDLE,
+    manifest: `${name}.json`,
+    sourcemap: true,
+    rolldownOptions: {
+      input: { [name]: `${SOURCES}/${name}/${source}` },
+      output: { postBanner: "/*! See licenses.txt */" },
+    },
+  },
+});
 
-  const answer = await fetch(MALL + url, {
-    headers: { accept, cookie, "accept-language": languages },
-    redirect: "manual",
-  }).catch((cause) => {
-    throw new Error(`No mall answers at ${MALL}. Run ./mall up, or set MALL_URL.`, { cause });
-  });
-  const html = await answer.text();
-  if (!ENTRY_POINT.test(html)) return next();
+const apps = {
+  storefront: app("storefront", "index.tsx"),
+  console: app("console", "index.tsx"),
+  payment: app("payment", "index.tsx"),
+  waitlist: app("waitlist", "index.ts"),
+  faults: {
+    consumer: "client",
+    build: {
+      outDir: FAULTS,
+      rolldownOptions: {
+        input: `${SOURCES}/faults/index.tsx`,
+        output: { codeSplitting: false, entryFileNames: "faults.js", assetFileNames: "faults.css" },
+      },
+    },
+  },
+};
 
-  const scripts = ["@vite/client", "src/main/web/$1/index.tsx"]
-    .map((path) => `<script type="module" src="${BASE}${path}"></script>`)
-    .join("");
-  response.writeHead(answer.status, { "Content-Type": "text/html", "Cache-Control": "no-store" });
-  response.end(html.replace(BUNDLED_FILES, "").replace(ENTRY_POINT, scripts));
+async function buildApp(builder) {
+  rmSync(BUNDLE, { recursive: true, force: true });
+  for (const name of Object.keys(apps)) await builder.build(builder.environments[name]);
+  for (const file of globSync(["common/page.html", "*/paths.json"], { cwd: SOURCES }))
+    cpSync(`${SOURCES}/${file}`, `${BUNDLE}/${file}`);
+  cpSync(`${SOURCES}/faults/index.html`, `${FAULTS}/index.html`);
+  writeFileSync(`${BUNDLE}/assets/licenses.txt`, licences());
 }
 
-export default defineConfig({
-  base: BASE,
+export default defineConfig(({ command }) => ({
   appType: "custom",
-  plugins: [
-    {
-      name: "documents-of-the-gateway",
-      configureServer({ middlewares }) {
-        middlewares.use((request, response, next) =>
-          serveDocument(request, response, next).catch(next),
-        );
-      },
-    },
-    {
-      name: "message-files",
-      // Vite then notices the compiled modules. Maven prints what is wrong with a message.
-      watchChange(file) {
-        if (/\/messages\/.+\.json$/.test(file))
-          spawnSync("npm run messages", { shell: true, stdio: "inherit" });
-      },
-    },
-    {
-      name: "markdown-as-text",
-      transform: (text, file) =>
-        file.endsWith(".md") ? `export default ${JSON.stringify(text)}` : null,
-    },
-  ],
-  optimizeDeps: { entries: "src/main/web/*/index.tsx" },
-  server: {
-    // The Host header stays as it is: the gateway accepts a login's cookie only if Origin matches it.
-    proxy: { [`^(?!${BASE})`]: { target: MALL, ws: true } },
+  plugins: [devServer],
+  ...(command === "build" && { environments: apps, builder: { buildApp } }),
+  build: {
+    target: "es2022",
+    // The styles keep light-dark(), whose replacement would not see the page's meta tag.
+    cssTarget: "esnext",
+    emptyOutDir: false,
+    // The gateway writes the preload tags.
+    modulePreload: false,
+    reportCompressedSize: false,
+    // The first visit has its own, much lower limit in PageRoutesIT.
+    chunkSizeWarningLimit: 1000,
   },
   test: {
     dir: "src/test/web",
     environment: "happy-dom",
     setupFiles: "src/test/web/page.ts",
-    server: { deps: { external: [/\/vendor\//] } },
     restoreMocks: true,
     unstubGlobals: true,
   },
-});
+}));

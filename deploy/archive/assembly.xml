@@ -78,9 +78,11 @@
         <include>deploy/images/compiler-directives.json</include>
         <include>docs/reference/VerifyAdmissions.java</include>
         <include>docs/reference/verify-ballot.mjs</include>
+        <include>frontend/node_modules/drand-client/build/esm/index.mjs</include>
+        <include>frontend/node_modules/drand-client/package.json</include>
         <include>frontend/src/main/web/storefront/release/*.js</include>
+        <include>frontend/target/bundle/assets/licenses.txt</include>
         <include>frontend/target/faults/*</include>
-        <include>frontend/vendor/drand-client/*</include>
       </includes>
     </fileSet>
   </fileSets>

@@ -1,5 +1,6 @@
-// Checks a ballot from its published files, as admission-log.md describes it. It needs Node.js 26,
-// a copy of this repository and no network. The ballot's page makes the same checks.
+// Checks a ballot from its published files, as admission-log.md describes it. It needs Node.js 26
+// and a copy of this repository with the frontend's libraries, but no network. The ballot's page
+// makes the same checks.
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";

@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Compiles the message files, which are ICU MessageFormat in JSON, into TypeScript modules. ICU4J
 /// parses the messages, and the browser's `Intl` formats numbers and chooses plural forms.
 ///
-/// Maven runs this file as a script on its own JDK, which may be as old as 17.
+/// Maven runs this file as a script.
 public final class MessageCompiler {
 
     private static final String ENGLISH = "en";

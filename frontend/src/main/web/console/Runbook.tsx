@@ -1,6 +1,6 @@
 import { lexer } from "marked";
 import { useState } from "preact/hooks";
-import runbook from "../../../../../docs/operations/runbook.md";
+import runbook from "../../../../../docs/operations/runbook.md?raw";
 import { Markdown } from "../common/Markdown";
 import { Table } from "./Board";
 import { text } from "./text";

@@ -412,7 +412,7 @@ async function isRound(signed, { publicKey, scheme, round }) {
   // The scores hash the randomness as text, so a round must have only one spelling.
   if (!/^[0-9a-f]{64}:[0-9a-f]{96}$/.test(`${signed.randomness}:${signed.signature}`)) return false;
   if (BigInt.asUintN(381, BigInt(`0x${signed.signature}`)) >= FIELD) return false;
-  const { fetchBeacon } = await import("../../../../../vendor/drand-client/index.mjs");
+  const { fetchBeacon } = await import("drand-client");
   // drand-client 1.4.2 verifies only what it fetches, so this client returns the given round.
   const client = {
     options: { disableBeaconVerification: false },

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.Resource;
 import org.springframework.http.MediaType;
@@ -42,9 +43,13 @@ final class Bundle {
 
     /// The compiled form of a message file, such as `ko-first.ts`.
     private static final Pattern TEXTS =
-            Pattern.compile(".*/messages/(?<language>[\\w-]+)-(?<part>\\w+)\\.ts");
+            Pattern.compile("target/messages/(?<language>[\\w-]+)-(?<part>\\w+)\\.ts");
+
+    private static final String SOURCES = "src/main/web/";
 
     private static final String SCRIPT = "<script type=\"module\" src=\"%s\"></script>";
+    private static final String PRELOAD = "<link rel=\"modulepreload\" href=\"%s\" />";
+    private static final String STYLES = "<link rel=\"stylesheet\" href=\"%s\" />";
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -69,14 +74,14 @@ final class Bundle {
                         .replace("ASSETS", scripts + "ASSETS");
 
         for (var entryPoint : List.of(STOREFRONT, CONSOLE, PAYMENT)) {
-            var outputs = addAssets(files, entryPoint);
+            var chunks = addAssets(files, entryPoint);
             Map<Language, String> translated = new HashMap<>();
-            textsOf(outputs, entryPoint)
+            textsOf(chunks, entryPoint)
                     .forEach((language, texts) ->
                             translated.put(
                                     language,
                                     inLanguage(template, language)
-                                            .replace("ASSETS", tags(outputs, entryPoint, texts))));
+                                            .replace("ASSETS", tags(chunks, entryPoint, texts))));
             documents.put(entryPoint, translated);
             JSON.readValue(
                             read(files, entryPoint + "/paths.json"),
@@ -85,21 +90,26 @@ final class Bundle {
                     .forEach(path -> entryPoints.put(path, entryPoint));
         }
         waitlistScript =
-                tag(SCRIPT, outputOf(addAssets(files, "waitlist"), "waitlist/index.ts").getKey());
+                tag(
+                        SCRIPT,
+                        chunk(addAssets(files, "waitlist"), SOURCES + "waitlist/index.ts").file());
         var licences = new CompressedBody(read(files, "assets/" + LICENCES));
         assets.put(LICENCES, Asset.of("text/plain;charset=UTF-8", licences));
     }
 
-    private Map<String, Output> addAssets(Function<String, Resource> files, String entryPoint) {
-        var outputs = JSON.readValue(read(files, entryPoint + ".json"), Metafile.class).outputs();
-        for (var output : outputs.keySet()) {
-            var asset = nameOf(output);
-            var type = MediaTypeFactory.getMediaType(asset).orElse(MediaType.APPLICATION_JSON);
-            assets.put(
-                    asset,
-                    Asset.of(type.toString(), new CompressedBody(read(files, "assets/" + asset))));
+    /// Returns the app's chunks, by their keys in its manifest.
+    private Map<String, Chunk> addAssets(Function<String, Resource> files, String entryPoint) {
+        var chunks =
+                JSON.readValue(
+                        read(files, entryPoint + ".json"),
+                        new TypeReference<Map<String, Chunk>>() {});
+        for (var file : chunks.values().stream().flatMap(Chunk::files).toList()) {
+            var type = MediaTypeFactory.getMediaType(file).orElse(MediaType.APPLICATION_JSON);
+            assets.computeIfAbsent(
+                    nameOf(file),
+                    _ -> Asset.of(type.toString(), new CompressedBody(read(files, file))));
         }
-        return outputs;
+        return chunks;
     }
 
     /// The tag with which the [WaitlistPage] loads its script.
@@ -134,14 +144,14 @@ final class Bundle {
     /// Returns the files of texts that an entry point starts with, for each language of the build.
     /// The storefront downloads its other texts with its later pages.
     private static Map<Language, List<String>> textsOf(
-            Map<String, Output> outputs, String entryPoint) {
+            Map<String, Chunk> chunks, String entryPoint) {
         Map<Language, List<String>> texts = new HashMap<>();
-        outputs.forEach((file, output) -> {
-            var source = TEXTS.matcher(Objects.requireNonNullElse(output.entryPoint(), ""));
+        chunks.forEach((key, chunk) -> {
+            var source = TEXTS.matcher(key);
             if (source.matches()
                     && (!entryPoint.equals(STOREFRONT) || source.group("part").equals("first"))) {
                 texts.computeIfAbsent(Language.of(source.group("language")), _ -> new ArrayList<>())
-                        .add(file);
+                        .add(chunk.file());
             }
         });
         return texts;
@@ -149,36 +159,29 @@ final class Bundle {
 
     /// Returns the HTML tags that load an entry point and its styles, and that preload its texts
     /// and its imports in parallel.
-    private static String tags(Map<String, Output> outputs, String entryPoint, List<String> texts) {
-        var entry = outputOf(outputs, entryPoint + "/index.tsx");
+    private static String tags(Map<String, Chunk> chunks, String entryPoint, List<String> texts) {
+        var entry = chunk(chunks, SOURCES + entryPoint + "/index.tsx");
+        var imported = entry.importedKeys().map(key -> chunk(chunks, key)).toList();
         List<String> tags = new ArrayList<>();
-        var style = entry.getValue().cssBundle();
-        if (style != null) {
-            tags.add(tag("<link rel=\"stylesheet\" href=\"%s\" />", style));
-        }
-        for (var imported : entry.getValue().imports()) {
-            if (imported.kind().equals("import-statement")) {
-                tags.add(tag("<link rel=\"modulepreload\" href=\"%s\" />", imported.path()));
-            }
-        }
-        texts.forEach(file -> tags.add(tag("<link rel=\"modulepreload\" href=\"%s\" />", file)));
-        tags.add(tag(SCRIPT, entry.getKey()));
+        Stream.concat(imported.stream(), Stream.of(entry))
+                .flatMap(Chunk::styles)
+                .forEach(file -> tags.add(tag(STYLES, file)));
+        imported.forEach(it -> tags.add(tag(PRELOAD, it.file())));
+        texts.forEach(file -> tags.add(tag(PRELOAD, file)));
+        tags.add(tag(SCRIPT, entry.file()));
         return String.join("\n    ", tags);
     }
 
-    private static Map.Entry<String, Output> outputOf(Map<String, Output> outputs, String source) {
-        return outputs.entrySet().stream()
-                .filter(output -> source.equals(output.getValue().entryPoint()))
-                .findAny()
-                .orElseThrow(() -> new IllegalStateException("no " + source));
+    private static Chunk chunk(Map<String, Chunk> chunks, String key) {
+        return Objects.requireNonNull(chunks.get(key), key);
     }
 
-    private static String tag(String format, String output) {
-        return format.formatted(ASSETS + nameOf(output));
+    private static String tag(String format, String file) {
+        return format.formatted(ASSETS + nameOf(file));
     }
 
-    private static String nameOf(String output) {
-        return output.substring(output.lastIndexOf('/') + 1);
+    private static String nameOf(String file) {
+        return file.substring(file.lastIndexOf('/') + 1);
     }
 
     private static byte[] read(Function<String, Resource> files, String name) {
@@ -212,11 +215,21 @@ final class Bundle {
         }
     }
 
-    /// esbuild's description of what it wrote.
-    private record Metafile(Map<String, Output> outputs) {}
+    /// An entry of [Vite's manifest](https://vite.dev/guide/backend-integration).
+    ///
+    /// @param imports the keys of the chunks that this one imports statically
+    private record Chunk(String file, @Nullable List<String> css, @Nullable List<String> imports) {
 
-    private record Output(
-            @Nullable String entryPoint, @Nullable String cssBundle, List<Import> imports) {}
+        Stream<String> styles() {
+            return Stream.ofNullable(css).flatMap(List::stream);
+        }
 
-    private record Import(String path, String kind) {}
+        Stream<String> importedKeys() {
+            return Stream.ofNullable(imports).flatMap(List::stream);
+        }
+
+        Stream<String> files() {
+            return Stream.concat(Stream.of(file, file + ".map"), styles());
+        }
+    }
 }

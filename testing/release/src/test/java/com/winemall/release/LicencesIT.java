@@ -99,14 +99,12 @@ class LicencesIT {
     void the_pages_serve_the_licence_of_each_library_in_them() {
         var served = read(BUNDLE.resolve("assets/licenses.txt"));
 
-        assertThat(librariesOfPages()).isNotEmpty();
+        assertThat(librariesOfPages()).containsKeys("preact", "@noble/curves");
         librariesOfPages()
                 .forEach((name, licence) -> {
                     assertThat(licenceOf(List.of(licence))).as(name).isNotEqualTo(NOT_ALLOWED);
                     var texts =
-                            Stream.of("frontend/vendor/", "frontend/target/web/node_modules/")
-                                    .flatMap(directory ->
-                                            Project.files(ROOT.resolve(directory + name)))
+                            Project.files(ROOT.resolve("frontend/node_modules/" + name))
                                     .filter(file -> nameOf(file).startsWith("LICENSE"))
                                     .min((a, b) -> a.getNameCount() - b.getNameCount());
                     assertThat(served).as(name).contains(read(texts.orElseThrow()).strip());
@@ -180,15 +178,15 @@ class LicencesIT {
         return NOT_ALLOWED;
     }
 
-    /// Takes the packages from esbuild's descriptions of its output, and their licences from npm's
-    /// lock file.
+    /// Takes the packages from the bundle's source maps, and their licences from npm's lock file.
+    /// The maps also name the packages that a library has built into its own code.
     private static Map<String, String> librariesOfPages() {
         var locked = Project.yaml(ROOT.resolve("frontend/package-lock.json")).get("packages");
         Map<String, String> licences = new TreeMap<>();
         Project.files(BUNDLE)
-                .filter(file -> file.getParent().equals(BUNDLE) && nameOf(file).endsWith(".json"))
+                .filter(file -> nameOf(file).endsWith(".map"))
                 .map(Project::read)
-                .flatMap(it -> find("/(?:node_modules|vendor)/((?:@[^/]+/)?[^/\"]+)/", it).stream())
+                .flatMap(it -> find("node_modules/((?:@[\\w.-]+/)?[\\w.-]+)/", it).stream())
                 .forEach(name ->
                         licences.put(
                                 name,
