@@ -46,7 +46,9 @@ export const devServer = {
     server: { proxy: { [`^(?!${BASE})`]: { target: MALL, ws: true } } },
   }),
   configureServer({ middlewares }) {
-    middlewares.use((request, response, next) => serveDocument(request, response, next).catch(next));
+    middlewares.use((request, response, next) =>
+      serveDocument(request, response, next).catch(next),
+    );
   },
   // Vite then notices the compiled modules. Maven prints what is wrong with a message.
   watchChange(file) {

@@ -5,7 +5,7 @@ import { shop } from "../common/shop";
 const inShopZone = (iso: string) => DateTime.fromISO(iso, { zone: shop.zone });
 
 /** Formats an instant in the shop's time zone, as a `datetime-local` field expects it. */
-export const minuteOf = (at: string) => inShopZone(at).toISO().slice(0, 16);
+export const minuteOf = (at: string) => inShopZone(at).toISO()!.slice(0, 16);
 
 /**
  * Returns the instant of a time that was typed into a form, in the shop's time zone. When the clocks

@@ -414,11 +414,11 @@ async function isRound(signed, { publicKey, scheme, round }) {
   if (BigInt.asUintN(381, BigInt(`0x${signed.signature}`)) >= FIELD) return false;
   const { fetchBeacon } = await import("drand-client");
   // drand-client 1.4.2 verifies only what it fetches, so this client returns the given round.
-  const client = {
+  const client = /** @type {import("drand-client").ChainClient} */ ({
     options: { disableBeaconVerification: false },
-    get: async () => signed,
+    get: async (_) => signed,
     chain: () => ({ info: async () => ({ public_key: publicKey, schemeID: scheme }) }),
-  };
+  });
   return fetchBeacon(client, round).then(
     () => true,
     () => false,

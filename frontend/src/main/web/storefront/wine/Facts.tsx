@@ -51,8 +51,7 @@ export function Facts({ of: wine }: { of: Wine }) {
     [text.vintage, wine.vintage ?? (wine.nonVintage && text.severalYears)],
     [text.size, sizeOf(wine)],
     [text.alcohol, wine.abv !== null && messages.percent({ percent: wine.abv })],
-    // During a rolling upgrade, an older instance may respond without facts.
-    ...(wine.facts ?? []).map(({ label, value }): [string, string] => [label, value]),
+    ...wine.facts.map(({ label, value }): [string, string] => [label, value]),
   ];
   return (
     <>
