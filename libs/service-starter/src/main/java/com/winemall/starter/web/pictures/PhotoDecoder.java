@@ -66,9 +66,7 @@ final class PhotoDecoder {
                 int step = subsamplingOf(reader, type);
                 var settings = reader.getDefaultReadParam();
                 settings.setSourceSubsampling(step, step, 0, 0);
-                var stored = reader.read(0, settings);
-                var picture =
-                        SrgbConverter.convert(stored, ColourProfileReader.read(type, file, stored));
+                var picture = SrgbConverter.convert(reader.read(0, settings));
                 return new Decoded(
                         type,
                         type.equals(MediaType.IMAGE_JPEG_VALUE) ? upright(picture, file) : picture,
@@ -138,7 +136,7 @@ final class PhotoDecoder {
         }
     }
 
-    static ImageInputStream streamOf(byte[] file) {
+    private static ImageInputStream streamOf(byte[] file) {
         return new MemoryCacheImageInputStream(new ByteArrayInputStream(file));
     }
 

@@ -10,7 +10,6 @@ import java.awt.image.IndexColorModel;
 import java.awt.image.Raster;
 import java.awt.image.WritableRaster;
 import javax.imageio.IIOException;
-import org.jspecify.annotations.Nullable;
 
 /// Converts a decoded picture to sRGB, which is how browsers show a file without a colour profile.
 ///
@@ -22,14 +21,10 @@ final class SrgbConverter {
 
     private SrgbConverter() {}
 
-    /// @param declared the file's profile, if the decoder has ignored it
     /// @throws IIOException if the picture is in CMYK and has no profile
-    static BufferedImage convert(BufferedImage picture, @Nullable ICC_Profile declared)
-            throws IIOException {
+    static BufferedImage convert(BufferedImage picture) throws IIOException {
         var space = picture.getColorModel().getColorSpace();
-        if (declared != null) {
-            return convertRows(picture, declared);
-        } else if (space.isCS_sRGB()) {
+        if (space.isCS_sRGB()) {
             return picture;
         } else if (space.getType() == ColorSpace.TYPE_GRAY) {
             return convertRows(picture, ICC_Profile.getInstance(ColorSpace.CS_sRGB));

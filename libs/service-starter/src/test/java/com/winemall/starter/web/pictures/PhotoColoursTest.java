@@ -10,7 +10,6 @@ import java.awt.color.ColorSpace;
 import java.awt.color.ICC_Profile;
 import java.awt.image.BufferedImage;
 import java.awt.image.DataBuffer;
-import java.awt.image.IndexColorModel;
 import java.awt.image.Raster;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -19,8 +18,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.zip.CRC32;
-import java.util.zip.DeflaterOutputStream;
 import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
 import javax.imageio.ImageTypeSpecifier;
@@ -28,15 +25,9 @@ import javax.imageio.stream.MemoryCacheImageOutputStream;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.io.ClassPathResource;
 
-/// In Adobe RGB, (171, 35, 61) is the colour that sRGB writes as (200, 30, 59). In linear light, 90
-/// is sRGB's 160.
 class PhotoColoursTest {
 
     private static final int SIDE = 400;
-    private static final byte[] ADOBE_RGB =
-            MatrixProfile.of(2.2, new double[] {.3127, .329, .64, .33, .21, .71, .15, .06})
-                    .getData();
-    private static final byte[] LINEAR_GREY = ICC_Profile.getInstance(ColorSpace.CS_GRAY).getData();
 
     @Test
     void grey_keeps_its_brightness_and_its_alpha() throws IOException {
@@ -51,31 +42,58 @@ class PhotoColoursTest {
     }
 
     @Test
-    void the_profile_of_a_png_is_applied() throws IOException {
-        var withAlpha = file("png", type(BufferedImage.TYPE_INT_ARGB), 171, 35, 61, 200);
-        var palette = new IndexColorModel(8, 1, new byte[] {(byte) 171, 35, 61}, 0, false);
-        var indexed = new ImageTypeSpecifier(palette, palette.createCompatibleSampleModel(1, 1));
+    void a_jpeg_in_srgb_keeps_its_samples() throws IOException {
+        var profile = ICC_Profile.getInstance(ColorSpace.CS_sRGB).getData();
 
-        assertColour(pngWith(red("png"), ADOBE_RGB), 200, 30, 59);
-        assertColour(pngWith(withAlpha, ADOBE_RGB), 200, 30, 59, 200);
-        assertColour(pngWith(file("png", indexed, 0), ADOBE_RGB), 200, 30, 59);
-        assertColour(pngWith(grey("png"), LINEAR_GREY), 160, 160, 160);
+        assertColour(red("jpg"), 171, 35, 61);
+        assertColour(jpegWith(red("jpg"), profile), 171, 35, 61);
     }
 
     @Test
-    void the_gamma_and_chromaticities_of_a_png_are_applied() throws IOException {
-        var adobe = ints(31_270, 32_900, 64_000, 33_000, 21_000, 71_000, 15_000, 6_000);
-        var usualGamma = withChunk(red("png"), "gAMA", ints(45_455));
+    void a_jpeg_in_adobe_rgb_keeps_its_colour() throws IOException {
+        var profile =
+                rgbProfile(
+                        ColorSpace.CS_LINEAR_RGB,
+                        .6097,
+                        .3111,
+                        .0195,
+                        .2053,
+                        .6257,
+                        .0609,
+                        .1492,
+                        .0632,
+                        .7446);
+        var gamma =
+                ByteBuffer.allocate(14)
+                        .put("curv".getBytes(ISO_8859_1))
+                        .putInt(0)
+                        .putInt(1)
+                        .putShort((short) 563);
+        IntStream.of(
+                        ICC_Profile.icSigRedTRCTag,
+                        ICC_Profile.icSigGreenTRCTag,
+                        ICC_Profile.icSigBlueTRCTag)
+                .forEach(tag -> profile.setData(tag, gamma.array()));
 
-        assertColour(usualGamma, 171, 35, 61);
-        assertColour(withChunk(usualGamma, "cHRM", adobe), 200, 30, 59);
-        assertColour(withChunk(grey("png"), "gAMA", ints(100_000)), 160, 160, 160);
+        assertColour(jpegWith(red("jpg"), profile.getData()), 200, 30, 59);
     }
 
     @Test
-    void the_profile_of_a_jpeg_is_applied_once() throws IOException {
-        assertColour(jpegWith(red("jpg"), ADOBE_RGB), 200, 30, 59);
-        assertColour(jpegWith(grey("jpg"), LINEAR_GREY), 160, 160, 160);
+    void a_jpeg_in_display_p3_keeps_its_colour() throws IOException {
+        var profile =
+                rgbProfile(
+                        ColorSpace.CS_sRGB,
+                        .5151,
+                        .2412,
+                        -.0011,
+                        .2920,
+                        .6922,
+                        .0419,
+                        .1571,
+                        .0666,
+                        .7841);
+
+        assertColour(jpegWith(red("jpg"), profile.getData()), 187, 0, 58);
     }
 
     @Test
@@ -110,12 +128,6 @@ class PhotoColoursTest {
         var published = pictureOf(Photo.of(webp.array()));
 
         assertThat(published.getRaster().getSample(4, 4, 0)).isCloseTo(188, within(3));
-    }
-
-    @Test
-    void a_profile_that_does_not_fit_is_ignored() throws IOException {
-        assertColour(pngWith(red("png"), LINEAR_GREY), 171, 35, 61);
-        assertColour(pngWith(red("png"), new byte[0]), 171, 35, 61);
     }
 
     /// Checks the raw samples of each published copy, which a browser takes for sRGB.
@@ -157,6 +169,25 @@ class PhotoColoursTest {
             writer.dispose();
         }
         return file.toByteArray();
+    }
+
+    /// @param curves the built-in profile whose tone curves are kept
+    /// @param xyz the X, Y and Z of red, green and blue
+    private static ICC_Profile rgbProfile(int curves, double... xyz) {
+        var profile = ICC_Profile.getInstance(ICC_Profile.getInstance(curves).getData());
+        int[] tags = {
+            ICC_Profile.icSigRedColorantTag,
+            ICC_Profile.icSigGreenColorantTag,
+            ICC_Profile.icSigBlueColorantTag
+        };
+        for (int colour = 0; colour < 3; colour++) {
+            var colorant = ByteBuffer.allocate(20).put("XYZ ".getBytes(ISO_8859_1)).putInt(0);
+            for (int axis = 0; axis < 3; axis++) {
+                colorant.putInt((int) Math.round(xyz[3 * colour + axis] * 0x10000));
+            }
+            profile.setData(tags[colour], colorant.array());
+        }
+        return profile;
     }
 
     /// The JDK has no CMYK profile. In this one, magenta with yellow is sRGB's (200, 30, 59), and
@@ -204,30 +235,6 @@ class PhotoColoursTest {
         var file = new ByteArrayOutputStream();
         ImageIO.write(picture, format, file);
         return file.toByteArray();
-    }
-
-    private static byte[] pngWith(byte[] png, byte[] profile) throws IOException {
-        var chunk = new ByteArrayOutputStream();
-        chunk.write("Profile\0\0".getBytes(ISO_8859_1));
-        try (var compressed = new DeflaterOutputStream(chunk)) {
-            compressed.write(profile);
-        }
-        return withChunk(png, "iCCP", chunk.toByteArray());
-    }
-
-    private static byte[] withChunk(byte[] png, String name, byte[] content) {
-        int headerEnd = 33;
-        var checksum = new CRC32();
-        checksum.update(name.getBytes(ISO_8859_1));
-        checksum.update(content);
-        return ByteBuffer.allocate(png.length + 12 + content.length)
-                .put(png, 0, headerEnd)
-                .putInt(content.length)
-                .put(name.getBytes(ISO_8859_1))
-                .put(content)
-                .putInt((int) checksum.getValue())
-                .put(png, headerEnd, png.length - headerEnd)
-                .array();
     }
 
     private static byte[] jpegWith(byte[] jpeg, byte[] profile) {
