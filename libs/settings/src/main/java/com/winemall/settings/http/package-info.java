@@ -1,4 +1,5 @@
-/// The headers, paths and requests that the gateway and the services agree on.
+/// What the HTTP servers of the gateway and the services share: headers, paths, requests and
+/// draining.
 @NullMarked
 package com.winemall.settings.http;
 

@@ -1,21 +1,23 @@
 package com.winemall.starter.web.server;
 
+import com.winemall.settings.http.ConnectionDrain;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemWriter;
 import com.winemall.starter.web.input.Patch;
 import com.winemall.starter.web.input.StrictBody;
-import java.time.Duration;
+import jakarta.servlet.Filter;
+import jakarta.servlet.http.HttpServletResponse;
 import java.util.Collections;
 import java.util.List;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.boot.webmvc.autoconfigure.error.ErrorMvcAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.Ordered;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.converter.HttpMessageConverters;
 import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
@@ -24,16 +26,29 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /// Configures problem details, the request body size limit and the [Caller] argument.
 @AutoConfiguration(before = ErrorMvcAutoConfiguration.class)
-@EnableConfigurationProperties(WebAutoConfiguration.WebProperties.class)
 @Import({
     BodyLimitFilter.class,
-    DrainFilter.class,
+    ConnectionDrain.class,
     ProblemAdvice.class,
     ProblemWriter.class,
     ProblemErrorController.class,
     StrictStringCustomizer.class
 })
 public class WebAutoConfiguration {
+
+    /// Closes each connection with its response while the service drains.
+    @Bean
+    FilterRegistrationBean<Filter> drainFilter(ConnectionDrain drain) {
+        var registration =
+                new FilterRegistrationBean<Filter>((request, response, chain) -> {
+                    if (drain.isDraining()) {
+                        ((HttpServletResponse) response).setHeader(HttpHeaders.CONNECTION, "close");
+                    }
+                    chain.doFilter(request, response);
+                });
+        registration.setOrder(Ordered.HIGHEST_PRECEDENCE);
+        return registration;
+    }
 
     /// Registers the [Caller] parameter, and the rules of [Patch] and [StrictBody]. It also removes
     /// the converters for YAML and CBOR: springdoc and webauthn4j bring their libraries, and Spring
@@ -72,9 +87,4 @@ public class WebAutoConfiguration {
             }
         };
     }
-
-    /// @param drain how long requests are still served after SIGTERM: longer than load balancers
-    ///   need to notice, and shorter than `spring.lifecycle.timeout-per-shutdown-phase`
-    @ConfigurationProperties("winemall.web")
-    record WebProperties(@DefaultValue("0s") Duration drain) {}
 }

@@ -6,7 +6,6 @@ import com.winemall.starter.clients.ReadTimeout;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.service.annotation.PostExchange;
 
@@ -18,7 +17,6 @@ public interface AddresseeLookupApi {
     @PostExchange("/lookups/addressees")
     List<Addressee> addressees(@RequestBody Set<UUID> ids);
 
-    /// @param email the address that a withdrawal statement must name; null if user-service is of
-    ///   an older version
-    record Addressee(CustomerId id, String name, Language language, @Nullable String email) {}
+    /// @param email the address that a withdrawal statement must name
+    record Addressee(CustomerId id, String name, Language language, String email) {}
 }

@@ -1,44 +1,36 @@
-package com.winemall.starter.web.server;
+package com.winemall.settings.http;
 
-import com.winemall.starter.web.server.WebAutoConfiguration.WebProperties;
-import jakarta.servlet.Filter;
-import jakarta.servlet.FilterChain;
-import jakarta.servlet.ServletException;
-import jakarta.servlet.ServletRequest;
-import jakarta.servlet.ServletResponse;
-import jakarta.servlet.http.HttpServletResponse;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.core.Ordered;
-import org.springframework.core.annotation.Order;
-import org.springframework.http.HttpHeaders;
 
 /// Connection draining for graceful shutdown. After SIGTERM the readiness probe fails at once, but
 /// requests are still served for a while, until the load balancers have noticed. Responses close
 /// their connections meanwhile, so that the next request goes to another instance.
-@Order(Ordered.HIGHEST_PRECEDENCE)
-final class DrainFilter implements Filter, SmartLifecycle {
+@EnableConfigurationProperties(ConnectionDrain.DrainSettings.class)
+public final class ConnectionDrain implements SmartLifecycle {
 
     private final Duration pause;
-
     private volatile boolean running;
     private volatile boolean draining;
 
-    DrainFilter(WebProperties properties) {
-        this.pause = properties.drain();
+    /// @param drain how long requests are still served after SIGTERM: longer than load balancers
+    ///   need to notice, and shorter than `spring.lifecycle.timeout-per-shutdown-phase`
+    @ConfigurationProperties("winemall.web")
+    record DrainSettings(@DefaultValue("0s") Duration drain) {}
+
+    ConnectionDrain(DrainSettings settings) {
+        this.pause = settings.drain();
     }
 
-    @Override
-    public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
-            throws IOException, ServletException {
-        if (draining) {
-            ((HttpServletResponse) response).setHeader(HttpHeaders.CONNECTION, "close");
-        }
-        chain.doFilter(request, response);
+    /// Whether a response has to close its connection.
+    public boolean isDraining() {
+        return draining;
     }
 
     @Override
