@@ -206,13 +206,17 @@ public final class UpCommand implements Runnable {
                     "--port-offset must be between 0 and %d, not %d"
                             .formatted(Ports.OFFSET_MAX, portOffset));
         }
-        if (port == null) {
-            return Ports.movedBy(portOffset);
-        }
-        if (port < 1 || port > 65_535) {
+        if (port != null && (port < 1 || port > 65_535)) {
             throw new CommandFailedException("--port must be between 1 and 65535, not " + port);
         }
-        return new Ports(port, portOffset, Map.of());
+        var ports =
+                port == null ? Ports.movedBy(portOffset) : new Ports(port, portOffset, Map.of());
+        if (Ports.isBlocked(ports.gateway())) {
+            throw new CommandFailedException(
+                    "Browsers refuse to connect to port %d. Choose another with --port or --port-offset."
+                            .formatted(ports.gateway()));
+        }
+        return ports;
     }
 
     /// A mall keeps its country, because its stored amounts are in that currency.

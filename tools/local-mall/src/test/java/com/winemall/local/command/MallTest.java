@@ -60,6 +60,8 @@ class MallTest {
     @CsvSource({
         "--country=de, This mall sells in FR",
         "--country=France, Unknown country France; choose from AT",
+        "--port-offset=2000, Browsers refuse to connect to port 10080",
+        "--port=6000, Browsers refuse to connect to port 6000",
         "--port-offset=-1, --port-offset must be between 0 and 46000",
         "--port=0, --port must be between 1 and 65535"
     })

@@ -23,6 +23,13 @@ class PortsTest {
     }
 
     @Test
+    void a_port_that_browsers_refuse_is_replaced() {
+        var requested = Ports.movedBy(10_080 - Ports.STANDARD.of(Port.MAILBOX));
+
+        assertThat(requested.replacingTaken(_ -> true).replaced()).containsOnlyKeys("mailbox");
+    }
+
+    @Test
     void further_instances_move_with_the_first_one_but_not_the_other_way_round() {
         var ports = Ports.STANDARD.replacingTaken(it -> it != 8083 && it != 8181);
 
