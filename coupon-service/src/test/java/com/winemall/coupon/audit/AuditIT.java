@@ -67,8 +67,7 @@ class AuditIT {
                 .update();
 
         var changed = mall.admin().get("/audit/checks?since=2999-01-01T00:00:00Z").body();
-        var unchanged =
-                mall.admin().get("/audit/checks?since=2999-01-02T00:00:00Z&suspects=").body();
+        var unchanged = mall.admin().get("/audit/checks?since=2999-01-02T00:00:00Z&suspects=");
         var suspect =
                 mall.admin()
                         .get("/audit/checks?since=2999-01-02T00:00:00Z&suspects=" + order)
@@ -78,7 +77,10 @@ class AuditIT {
         jdbc.sql("delete from redemption where order_id = :order").param("order", order).update();
         assertThat(changed.toString()).contains(order + " uses UNKNOWN");
         assertThat(changed.findValuesAsString("subject")).containsExactly(order.toString());
-        assertThat(unchanged.toString()).doesNotContain("false");
+        assertThat(unchanged.status()).isEqualTo(200);
+        assertThat(unchanged.body())
+                .hasSameSizeAs(changed)
+                .allMatch(check -> check.path("holds").asBoolean());
         assertThat(suspect).isEqualTo(changed);
         assertThat(facts.findValuesAsString("orderId")).containsExactly(order.toString());
     }

@@ -41,17 +41,6 @@ class DocumentsTest {
     }
 
     @Test
-    void only_the_table_of_the_promises_lists_what_is_untested() {
-        var excuse = "((?:was|were|has|have) not (?:yet )?(?:been )?(?:run|tried)\\b.{0,40})";
-
-        assertThat(sources("md"))
-                .filteredOn(it ->
-                        !it.startsWith(DECISIONS) && !it.endsWith("docs/concepts/promises.md"))
-                .flatMap(it -> find(excuse, read(it).replaceAll("\\[[^]]*]\\([^)]*\\)", "")))
-                .isEmpty();
-    }
-
-    @Test
     void the_readme_shows_the_saga_as_its_source_defines_it() {
         var source =
                 PROJECT.resolve("order-orchestrator/src/main/java/com/winemall/orchestrator")

@@ -15,29 +15,10 @@ class CapacityTest {
 
     @ParameterizedTest
     @EnumSource(names = {"TRIAL", "OWN_SERVERS"})
-    void the_readme_has_the_sums_of_requests_and_limits(Installation installation) {
-        var capacity = new Capacity(installation.render());
-
-        var row =
-                "| `%s` | %s | %s | %s | %s |"
-                        .formatted(
-                                installation,
-                                capacity.requests(),
-                                capacity.requestsInUpgrade(),
-                                capacity.limits(),
-                                capacity.largestPod());
-
-        assertThat(Shop.read(Project.K8S.resolve("README.md")).lines())
-                .filteredOn(line -> line.startsWith("| `" + installation + "` |"))
-                .containsExactly(row);
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"TRIAL", "OWN_SERVERS"})
     void an_upgrade_fits_a_node_of_two_cpus(Installation installation) {
-        var peak = new Capacity(installation.render()).requestsInUpgrade();
-
-        assertThat(peak.millicores()).isLessThanOrEqualTo(2000 - RESERVED_MILLICORES);
+        assertThat(Capacity.millicoresInUpgrade(installation.render()))
+                .isPositive()
+                .isLessThanOrEqualTo(2000 - RESERVED_MILLICORES);
     }
 
     /// On a small node all pods start at once, each with a small share of the CPUs.

@@ -12,7 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The release archive as a user without privileges installs it: in a read-only directory, and
-/// linked from the `PATH`. The home directory is otherwise empty, and its path has a space.
+/// linked from the `PATH`. The home directory is otherwise empty, and its path has a space. Node.js
+/// is not usable.
 final class UnpackedArchive implements AutoCloseable {
 
     private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
@@ -41,6 +42,8 @@ final class UnpackedArchive implements AutoCloseable {
                 rm download.tar.gz
                 chmod -R a-w 'my programs'
                 ln -s "../my programs/winemall-%s/mall" bin/mall
+                ln -s "$(type -P false)" bin/node
+                ln -s "$(type -P false)" bin/npm
                 """
                         .formatted(version));
     }

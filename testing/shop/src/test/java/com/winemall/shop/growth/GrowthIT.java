@@ -32,7 +32,10 @@ class GrowthIT {
     private static final Duration HISTORY = Duration.ofMinutes(5 * 300_000L);
 
     /// Smaller counts vary with background threads and with the plans for small tables.
-    private static final long BUFFERS_MIN = 150;
+    private static final long BUFFERS_MIN = 100;
+
+    /// The VAT report reads up to 252 buffers for its three days, depending on its plan.
+    private static final long VAT_REPORT_BUFFERS_MIN = 150;
 
     /// Patterns of the requests that are not sent.
     private static final List<String> NOT_MEASURED =
@@ -131,7 +134,8 @@ class GrowthIT {
                     "%s: %d -> %d buffers, %s"
                             .formatted(name, before, after.buffers(), after.sql());
             report.add(line);
-            if (after.buffers() > 2 * Math.max(before, BUFFERS_MIN) && !matches(MAY_GROW, name)) {
+            long floor = name.startsWith("/api/reports/vat") ? VAT_REPORT_BUFFERS_MIN : BUFFERS_MIN;
+            if (after.buffers() > 2 * Math.max(before, floor) && !matches(MAY_GROW, name)) {
                 failures.add(line);
             }
         });
