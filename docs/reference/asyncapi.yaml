@@ -3176,6 +3176,7 @@ components:
         required:
           - orderId
           - version
+          - customerId
           - amount
           - reason
           - wasConfirmed
@@ -3187,10 +3188,7 @@ components:
             type: integer
             format: int64
           customerId:
-            title: CustomerId
-            allOf:
-              - $ref: "#/components/schemas/CustomerId"
-            description: Absent in the messages of 2.0.
+            $ref: "#/components/schemas/CustomerId"
           amount:
             type: integer
             format: int64
@@ -3217,14 +3215,6 @@ components:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             version: 9
             customerId: "0199a0b0-0000-7000-8000-000000000002"
-            amount: 939000
-            reason: expired_or_canceled_card
-            wasConfirmed: true
-            failedAt: "2026-01-02T03:04:05.006007Z"
-        - name: bare
-          payload:
-            orderId: "0199a0b0-0000-7000-8000-000000000001"
-            version: 9
             amount: 939000
             reason: expired_or_canceled_card
             wasConfirmed: true

@@ -30,9 +30,10 @@ class MessageCompatibilityTest {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     /// The upgrade from the previous release needs a stop, because these messages and fields are
-    /// gone.
+    /// gone. Only 2.0 sent a bare `RefundFailed`.
     private static final Pattern REMOVED_TYPES =
-            Pattern.compile("(ExtendHold|HoldExtended|HoldNotExtended|WinnerNotified)\\..*");
+            Pattern.compile(
+                    "(ExtendHold|HoldExtended|HoldNotExtended|WinnerNotified|RefundFailed\\.bare)\\..*");
 
     private static final Set<String> REMOVED_FIELDS =
             Set.of("/heldUntil", "/holdFor", "/holdForAfterBackorder");

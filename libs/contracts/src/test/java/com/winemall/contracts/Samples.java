@@ -614,10 +614,7 @@ final class Samples {
                 Topics.ORDER_EVENTS,
                 new RefundFailed(
                         ORDER, 9, CUSTOMER, 939_000, "expired_or_canceled_card", true, AT));
-        add(
-                Topics.ORDER_EVENTS,
-                "bare",
-                new RefundFailed(ORDER, 9, null, 939_000, "expired_or_canceled_card", true, AT));
+
         add(
                 Topics.ORDER_EVENTS,
                 new PaymentDisputed(ORDER, 9, 939_000, "fraudulent", AT, AT, true));

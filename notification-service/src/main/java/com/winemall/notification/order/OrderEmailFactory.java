@@ -155,13 +155,12 @@ final class OrderEmailFactory {
 
     /// Only a customer who was told of the refund needs the correction.
     private static @Nullable ToCustomer refundReturned(OrderEvent.RefundFailed failed) {
-        var customer = failed.customerId();
-        return customer == null || !failed.wasConfirmed()
-                ? null
-                : new ToCustomer(
-                        customer,
+        return failed.wasConfirmed()
+                ? new ToCustomer(
+                        failed.customerId(),
                         new OrderEmail.RefundReturned(
-                                failed.orderId(), new Amount(failed.amount())));
+                                failed.orderId(), new Amount(failed.amount())))
+                : null;
     }
 
     /// @return null if the merchant has nothing to do about this event

@@ -18,7 +18,6 @@ import com.winemall.user.domain.OptedOut;
 import com.winemall.user.secret.RandomToken;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -90,7 +89,7 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
                         values (:hash, :customer, :purpose, :email, :expiresAt, :byStaff, :sale)
                         """)
                 .param("sale", saleId)
-                .param("hash", hashOf(token, purpose))
+                .param("hash", Sha256.of(token.value()))
                 .param("customer", customerId == null ? null : customerId.value())
                 .param("purpose", purpose.name())
                 .param("email", email)
@@ -98,13 +97,6 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
                 .param("byStaff", requester == Requester.STAFF)
                 .update();
         return token;
-    }
-
-    /// Version 2.0 accepts any token without a customer as a login link. A subscription's hash is
-    /// therefore a byte longer than any that it can look up.
-    private static byte[] hashOf(Secret token, Purpose purpose) {
-        var hash = Sha256.of(token.value());
-        return purpose == Purpose.SUBSCRIBE ? Arrays.copyOf(hash, hash.length + 1) : hash;
     }
 
     /// Locks the user first, so that concurrent requests see each other's tokens.
@@ -189,7 +181,7 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
                         where token_hash = :hash and purpose = 'SUBSCRIBE' and expires_at > :now
                         returning email, sale_id
                         """)
-                .param("hash", hashOf(token, Purpose.SUBSCRIBE))
+                .param("hash", Sha256.of(token.value()))
                 .param("now", utc(clock.instant()))
                 .query(RecordMapper.of(SubscriptionLink.class))
                 .optional();

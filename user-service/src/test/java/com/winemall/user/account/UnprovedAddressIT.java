@@ -1,6 +1,7 @@
 package com.winemall.user.account;
 
 import static com.winemall.user.Api.PASSWORD;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.user.LinkRequest.AccountClaimRequested;
@@ -14,6 +15,7 @@ import com.winemall.user.Api.Account;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
 import com.winemall.user.WatchedEncoder;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -109,6 +112,24 @@ class UnprovedAddressIT {
 
         assertThat(me(owner).json().has("marketingConsentAt")).isTrue();
         assertThat(confirmSubscription(token).outcome()).isEqualTo("400 INVALID_LINK");
+    }
+
+    @Test
+    void a_subscription_link_of_version_2_1_works_after_the_migration(@Autowired JdbcClient jdbc)
+            throws IOException {
+        var token = subscribe(email, 1);
+        jdbc.sql(
+                        "update email_token set token_hash = token_hash || decode('00', 'hex') where email = ?")
+                .param(email)
+                .update();
+        assertThat(confirmSubscription(token).outcome()).isEqualTo("400 INVALID_LINK");
+
+        var migration =
+                new PathMatchingResourcePatternResolver()
+                        .getResources("db/migration/*__shorten_subscription_hashes.sql")[0];
+        jdbc.sql(migration.getContentAsString(UTF_8)).update();
+
+        assertThat(confirmSubscription(token).status()).isEqualTo(200);
     }
 
     @Test

@@ -543,14 +543,13 @@ public sealed interface OrderEvent extends Message {
 
     /// The payment provider cannot make a refund. Staff have to settle it.
     ///
-    /// @param customerId absent in the messages of 2.0
     /// @param amount the refund amount in minor units
     /// @param reason the reason given by the payment provider
     /// @param wasConfirmed whether `OrderRefunded` was sent for it before
     record RefundFailed(
             OrderId orderId,
             long version,
-            @Nullable CustomerId customerId,
+            CustomerId customerId,
             long amount,
             String reason,
             boolean wasConfirmed,
