@@ -138,7 +138,7 @@ class ReturnIT {
     void stored_rows_become_one_return_for_each_settled_request_and_one_for_all_open_ones()
             throws IOException {
         var migration =
-                new ClassPathResource("db/migration/V30__group_withdrawals_into_returns.sql")
+                new ClassPathResource("db/migration/V22__group_withdrawals_into_returns.sql")
                         .getContentAsString(StandardCharsets.UTF_8);
         var returns =
                 transaction.execute(status -> {
