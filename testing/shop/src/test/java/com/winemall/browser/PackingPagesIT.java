@@ -397,7 +397,8 @@ class PackingPagesIT extends ConsoleTest {
             customer.login().post(order.path() + "/withdrawals/all", Map.of()).expect(201);
         }
 
-        openMerlotOf(delivered);
+        logIn(customer.login());
+        open("/orders/" + delivered.id());
         assertThat(heading("We have received your withdrawal")).isVisible();
         assertThat(page.getByText("enjoy your wine")).hasCount(0);
         saveScreenshot("withdrawn-order");
