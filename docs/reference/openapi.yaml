@@ -24233,8 +24233,7 @@ components:
       - uri
     EntryActions:
       type: object
-      description: What the caller can do in a sale now. An action is absent if its
-        request would change nothing.
+      description: What the caller can do in a sale now.
       properties:
         leave:
           $ref: "#/components/schemas/ActionView"
@@ -24243,7 +24242,9 @@ components:
           $ref: "#/components/schemas/ActionView"
           description: "`POST /api/sales/{id}/entries`, which also changes an entry\
             \ in a ballot. It is allowed if at least one choice of quantities would\
-            \ be accepted."
+            \ be accepted. It is absent in the response to a new entry."
+      required:
+      - leave
     EntryItem:
       type: object
       description: One wine in a sale entry.
@@ -33849,10 +33850,10 @@ components:
           description: "`PUT /api/sales/{id}/allocation-requests/me`."
         withdrawRequest:
           $ref: "#/components/schemas/ActionView"
-          description: "`DELETE /api/sales/{id}/allocation-requests/me`; absent if\
-            \ there is no request that could still get units."
+          description: "`DELETE /api/sales/{id}/allocation-requests/me`."
       required:
       - requestMore
+      - withdrawRequest
     RequestedCase:
       type: object
       description: A mixed case that an order asked for.
@@ -35331,8 +35332,7 @@ components:
       - settlement
     ShareActions:
       type: object
-      description: What the caller can do with a share now. An action is absent if
-        its request would change nothing.
+      description: What the caller can do with a share now.
       properties:
         leave:
           $ref: "#/components/schemas/ActionView"
@@ -35350,8 +35350,10 @@ components:
           description: "`DELETE /api/sales/{id}/allocation-requests/me`, for the first\
             \ wine."
       required:
+      - leave
       - order
       - requestMore
+      - withdrawRequest
     ShareOrder:
       type: object
       description: An order placed from an allocation.

@@ -2233,7 +2233,7 @@ export interface components {
             uri: string;
         };
         EntryActions: {
-            leave?: components["schemas"]["ActionView"];
+            leave: components["schemas"]["ActionView"];
             order?: components["schemas"]["ActionView"];
         };
         EntryItem: {
@@ -4370,7 +4370,7 @@ export interface components {
         };
         RequestActions: {
             requestMore: components["schemas"]["ActionView"];
-            withdrawRequest?: components["schemas"]["ActionView"];
+            withdrawRequest: components["schemas"]["ActionView"];
         };
         RequestedCase: {
             caseId: string;
@@ -4691,10 +4691,10 @@ export interface components {
             settlement: string;
         };
         ShareActions: {
-            leave?: components["schemas"]["ActionView"];
+            leave: components["schemas"]["ActionView"];
             order: components["schemas"]["ActionView"];
             requestMore: components["schemas"]["ActionView"];
-            withdrawRequest?: components["schemas"]["ActionView"];
+            withdrawRequest: components["schemas"]["ActionView"];
         };
         ShareOrder: {
             orderId: string;

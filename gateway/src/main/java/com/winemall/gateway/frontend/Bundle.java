@@ -221,11 +221,11 @@ final class Bundle {
     private record Chunk(String file, @Nullable List<String> css, @Nullable List<String> imports) {
 
         Stream<String> styles() {
-            return Stream.ofNullable(css).flatMap(List::stream);
+            return css == null ? Stream.empty() : css.stream();
         }
 
         Stream<String> importedKeys() {
-            return Stream.ofNullable(imports).flatMap(List::stream);
+            return imports == null ? Stream.empty() : imports.stream();
         }
 
         Stream<String> files() {

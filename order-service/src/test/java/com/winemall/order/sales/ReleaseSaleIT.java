@@ -1213,7 +1213,10 @@ class ReleaseSaleIT {
         var grants =
                 Stream.generate(() -> inBackground(() -> grant(sale, id, 2))).limit(3).toList();
         var placed = granted(guest, rejected.orderId());
-saga.accept(placed.orderId(), new PricedLine(wine, LocalizedText.of("Almaviva"), PRICE, 2), WINDOW);
+        saga.accept(
+                placed.orderId(),
+                new PricedLine(wine, LocalizedText.of("Almaviva"), PRICE, 2),
+                WINDOW);
 
         assertThat(grants.stream().map(CompletableFuture::join).map(TestResponse::orderId))
                 .containsOnly(placed.orderId());

@@ -148,7 +148,9 @@ class StockUpdateController {
             @RequestParam(defaultValue = "false") boolean preview,
             @RequestBody byte[] file) {
         KnownParameters.require(
-                request, ColumnChoice.parametersAnd("kind", "at", "day", "reference", "earlierFile", "dayOfCount", "preview"));
+                request,
+                ColumnChoice.parametersAnd(
+                        "kind", "at", "day", "reference", "earlierFile", "dayOfCount", "preview"));
         var meaning =
                 switch (kind) {
                     case SALES, DIFFERENCES -> UpdateKind.DIFFERENCES;

@@ -709,8 +709,10 @@ class StorefrontIT extends ShoppingTest {
         saveScreenshot("closed-release-grant");
 
         openAsAdministrator("/console/sales/" + release.id());
-        assertThat(page.locator(".stats").first().locator("div:has-text('Reserved') dd")).hasText("1");
-assertThat(page.locator("section:has(h2:text('Reserved, awaiting payment')) tbody tr a")).hasCount(1);
+        assertThat(page.locator(".stats").first().locator("div:has-text('Reserved') dd"))
+                .hasText("1");
+        assertThat(page.locator("section:has(h2:text('Reserved, awaiting payment')) tbody tr a"))
+                .hasCount(1);
         saveScreenshot("closed-release-grant-console");
     }
 

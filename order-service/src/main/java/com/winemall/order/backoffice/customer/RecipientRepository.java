@@ -60,16 +60,6 @@ class RecipientRepository {
                                    and change_number <= (select max(change_number) from customer_order))
                     """;
 
-    /// Until a recipient is folded, a few seconds after the order, only its own spelling is found.
-    private static final String HAS_NAME =
-            """
-            strpos(replace(lower(fulfilment #>> '{address,recipient}'), ' ', ''), :literal) > 0
-            or exists (select from (select concat_ws(' ',
-                           (select search_text from order_recipient where order_id = found.id),
-                           (select search_text from billing_address where order_id = found.id)) as names
-                       offset 0) as folded where %s)
-            """;
-
     private final JdbcClient jdbc;
 
     RecipientRepository(JdbcClient jdbc) {
@@ -104,7 +94,7 @@ class RecipientRepository {
         parameters.put("literal", literal.replace(" ", ""));
         return find(
                 BY_NAME.formatted(search.mayMatch("search_text")),
-                HAS_NAME.formatted(search.matches("names")),
+                hasName(search.matches("names")),
                 parameters);
     }
 
@@ -141,4 +131,16 @@ class RecipientRepository {
     }
 
     record Recipient(CustomerId customerId, String name, String phone, @Nullable String company) {}
+
+    /// Until a recipient is folded, a few seconds after the order, only its own spelling is found.
+    private static String hasName(String condition) {
+        return """
+        strpos(replace(lower(fulfilment #>> '{address,recipient}'), ' ', ''), :literal) > 0
+        or exists (select from (select concat_ws(' ',
+                       (select search_text from order_recipient where order_id = found.id),
+                       (select search_text from billing_address where order_id = found.id)) as names
+                   offset 0) as folded where %s)
+        """
+                .formatted(condition);
+    }
 }
