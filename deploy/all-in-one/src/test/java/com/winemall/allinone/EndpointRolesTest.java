@@ -60,6 +60,7 @@ class EndpointRolesTest {
                     "GET /api/orders/{id}",
                     "PUT /api/orders/{id}/address",
                     "GET /api/orders/{id}/box",
+                    "GET /api/orders/{id}/default-buyer",
                     "PUT /api/orders/{id}/billing-address",
                     "GET /api/orders/{id}/invoices",
                     "GET /api/invoices/{id}",

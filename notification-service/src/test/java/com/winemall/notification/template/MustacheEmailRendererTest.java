@@ -561,7 +561,7 @@ class MustacheEmailRendererTest {
                         null);
 
         assertThat(write(content, HANEUL).text())
-                .contains("적용하신 프로모션 코드를 사용할 수 없어 주문을 진행하지 못했습니다.\n유효 기간이 지난 프로모션 코드입니다.\n");
+                .contains("적용하신 프로모션 코드를 사용할 수 없어 주문을 진행하지 못했습니다.\n더 이상 사용할 수 없는 프로모션 코드입니다.\n");
         assertThat(write(content, JANE).text())
                 .contains(
                         "Your promo code could not be applied.\nThe promo code is no longer valid.\n");
