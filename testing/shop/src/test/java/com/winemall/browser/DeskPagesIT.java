@@ -111,7 +111,7 @@ class DeskPagesIT extends ConsoleTest {
                                                                 .plusMillis(3_100))));
         openAs("SUPPORT", "/console");
 
-        page.getByPlaceholder("Name, phone").fill(digits);
+        page.getByPlaceholder("Name, company, phone").fill(digits);
         page.keyboard().press("Enter");
         press(row("Kim Minji, " + phone).getByRole(AriaRole.LINK).first(), "Enter");
 
@@ -205,6 +205,7 @@ class DeskPagesIT extends ConsoleTest {
         assertThat(page.getByLabel(title)).isFocused();
         page.getByLabel(title).fill("2");
         page.getByLabel("Kim Seoyeon requested this order").check();
+        assertThat(page.locator("form .button.primary[aria-disabled=false]")).isVisible();
         page.keyboard().press("Enter");
 
         assertThat(page.locator("[role=status] .notice")).containsText("Reserved until");

@@ -77,8 +77,9 @@ class ReturnPagesIT extends ConsoleTest {
 
         var creditNote = order.awaitInvoices(2).get(1);
         var email = awaitRefundEmail("return-email");
-        assertThat(merchant.read(order.path() + "/refunds").findValuesAsString("amount"))
-                .containsExactly("156000");
+        assertThat(merchant.read(order.path() + "/refunds").valueStream())
+                .map(it -> it.get("amount").asLong())
+                .containsExactly(156_000L);
         assertThat(creditNote.get("total").asLong()).isEqualTo(156_000);
         assertThat(email.text())
                 .contains("156,000", "1 × " + trio)

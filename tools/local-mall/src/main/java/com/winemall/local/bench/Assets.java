@@ -15,7 +15,7 @@ final class Assets {
     /// download in the background.
     private static final Pattern IN_SCRIPT =
             Pattern.compile(
-                    "(?:from|import|import\\((?=\"[^\"]*(?:laterPages|/en-later)))\"(?:\\.|/assets)/([^\"]+)\"");
+                    "(?:(?:from|import)\"|import\\(`(?=\\./(?:laterPages|en-later)))\\./([^\"`]+)");
 
     private Assets() {}
 
