@@ -19,6 +19,7 @@ import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.order.SaleNotice.SaleCancelled;
 import com.winemall.contracts.pricing.PricedLine;
 import com.winemall.contracts.topic.Topics;
+import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
@@ -196,7 +197,8 @@ class OfferIT {
     }
 
     @Test
-    void a_wine_that_lacks_bottles_joins_the_open_ones_when_it_has_them() {
+    void a_wine_that_lacks_bottles_joins_the_open_ones_when_it_has_them(
+            @Autowired PoolScriptClient scripts) {
         merchant.warehouse.has(red, 4);
         var sale = merchant.opened(offerOf(red, white));
         assertThat(each(merchant.view(sale), "status")).containsExactly("SCHEDULED", "OPEN");
@@ -205,6 +207,8 @@ class OfferIT {
         merchant.warehouse.receives(sale, 6);
 
         await().until(() -> merchant.view(sale).text("/items/0/status").equals("OPEN"));
+        // Redis learns of the wine after the commit.
+        await().until(() -> scripts.read(sale.value()).item(0).isOpen());
         ordered(sale, shop.newCustomer(), red, white);
     }
 

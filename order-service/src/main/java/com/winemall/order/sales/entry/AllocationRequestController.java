@@ -4,6 +4,7 @@ import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.sales.web.CustomerActionHandler.OwnAllocationRequest;
 import com.winemall.order.sales.web.NewAllocationRequest;
 import com.winemall.order.sales.web.SaleFinder;
+import com.winemall.order.sales.web.SaleGate;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
@@ -29,10 +30,12 @@ class AllocationRequestController {
 
     private final SaleFinder saleFinder;
     private final ActionsByKind actions;
+    private final SaleGate gate;
 
-    AllocationRequestController(SaleFinder saleFinder, ActionsByKind actions) {
+    AllocationRequestController(SaleFinder saleFinder, ActionsByKind actions, SaleGate gate) {
         this.saleFinder = saleFinder;
         this.actions = actions;
+        this.gate = gate;
     }
 
     /// @param id the sale ID
@@ -90,7 +93,7 @@ class AllocationRequestController {
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId,
             @Valid @RequestBody NewAllocationRequest body) {
-
+        gate.requireForRequest(caller);
         var sale = SaleFinder.itemOf(saleFinder.offer(id), productId);
         actions.of(sale).request(sale, caller, body.quantity());
         return actions.of(sale).requestOf(sale, caller);
