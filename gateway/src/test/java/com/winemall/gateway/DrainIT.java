@@ -3,23 +3,23 @@ package com.winemall.gateway;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.settings.http.ConnectionDrain;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.context.SmartLifecycle;
 
 @GatewayTest
 class DrainIT {
 
     private final int port;
-    private final SmartLifecycle drain;
+    private final ConnectionDrain drain;
 
-    DrainIT(@LocalServerPort int port, @Qualifier("drainFilter") SmartLifecycle drain) {
+    DrainIT(@LocalServerPort int port, @Autowired ConnectionDrain drain) {
         this.port = port;
         this.drain = drain;
     }

@@ -112,7 +112,7 @@ class ClaimAccessIT {
         var last = support.get("/api/customers/" + customers.getLast() + "/claims").body();
 
         assertThat(first.get(0).propertyNames())
-                .containsExactlyInAnyOrder("campaignId", "name", "validUntil");
+                .containsExactlyInAnyOrder("campaignId", "name", "validUntil", "revoked");
         assertThat(last.findValuesAsString("position")).containsExactly("2");
     }
 

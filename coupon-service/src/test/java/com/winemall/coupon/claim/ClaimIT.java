@@ -590,7 +590,8 @@ class ClaimIT {
                         {"code":"%s","campaignId":"%s",\
                         "discount":{"type":"PERCENT","value":10,"max":500},\
                         "minimumSubtotal":2000,"used":false,"validUntil":"%s",\
-                        "terms":{"percent":10,"max":500,"wines":{"types":[],"productIds":[]},"fullPriceOnly":false}}\
+                        "terms":{"percent":10,"max":500,"wines":{"types":[],"productIds":[]},"fullPriceOnly":false},\
+                        "revoked":false}\
                         """
                                 .formatted(
                                         firstCode,

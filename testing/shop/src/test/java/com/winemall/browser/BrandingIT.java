@@ -16,6 +16,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -127,17 +128,18 @@ class BrandingIT {
     @ParameterizedTest
     @ValueSource(strings = {"storefront", "payment"})
     void no_file_that_a_customer_downloads_names_the_software(String entryPoint) {
-        var outputs =
-                JsonMapper.shared()
-                        .readTree(built(entryPoint + ".json"))
-                        .get("outputs")
-                        .propertyNames();
+        var chunks = JsonMapper.shared().readTree(built(entryPoint + ".json"));
+        var scripts = chunks.findValuesAsString("file");
+        var styles =
+                chunks.findValues("css").stream()
+                        .flatMap(JsonNode::valueStream)
+                        .map(JsonNode::asString);
 
-        assertThat(outputs)
+        assertThat(
+                        Stream.concat(
+                                styles, scripts.stream().flatMap(it -> Stream.of(it, it + ".map"))))
                 .isNotEmpty()
-                .noneMatch(output ->
-                        built("assets" + output.substring(output.lastIndexOf('/')))
-                                .matches("(?is).*(winemall|와인몰).*"));
+                .noneMatch(file -> built(file).matches("(?is).*(winemall|와인몰).*"));
     }
 
     private static String built(String name) {

@@ -289,7 +289,12 @@ class CheckoutPagesIT extends ShoppingTest {
         for (var url : List.of(".*/api/orders$", ".*/api/orders/[\\w-]+$")) {
             page.route(
                     Pattern.compile(url),
-                    route -> changeResponse(route, order -> order.put("status", "PENDING")));
+                    route ->
+                            changeResponse(
+                                    route,
+                                    order ->
+                                            order.put("status", "PENDING")
+                                                    .put("displayStatus", "PENDING")));
         }
         orderAndPay("250,000 won");
         assertThat(heading("Checking availability")).isVisible();

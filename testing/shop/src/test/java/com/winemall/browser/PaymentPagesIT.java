@@ -422,6 +422,15 @@ window.PortOne = {
         assertThat(refundButton).hasCount(0);
 
         showDisputesAsInquiries();
+        page.route(
+                matching(shipped.path()),
+                route ->
+                        changeResponse(
+                                route,
+                                order ->
+                                        order.withObject("/actions")
+                                                .putObject("refund")
+                                                .put("allowed", true)));
         page.reload();
         assertThat(byRole(AriaRole.REGION, "Dispute")).containsText("refund the disputed amount");
         assertThat(refundButton).hasCount(1);
