@@ -52,7 +52,7 @@ const pages: Record<string, (remaining: number) => VNode> = {
     const discount = { type: "PERCENT", value: 10 };
     const campaign = { id: "spring", validUntil: "2100-01-01", discount, remaining, waiting: 0 };
     responses
-      .set("/api/coupons?size=100", { content: [] })
+      .set("/api/coupons?size=100", { content: [], waitlists: [] })
       .set("/api/coupon-campaigns?size=100", { content: [campaign] });
     return <CouponsPage />;
   },

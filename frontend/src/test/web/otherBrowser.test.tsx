@@ -17,7 +17,7 @@ vi.mock("../../main/web/common/useLoaded", () => ({
   useLoaded: (path?: string) => ({ data: path && void requested.add(path) }),
 }));
 
-const ENTRY = "/api/sales/sale/entries/me";
+const ENTRY = "/api/sales/sale/entries/me?optional=true";
 const root = document.createElement("div");
 const sale = { id: "sale", status: "SOLD_OUT", productId: "barolo" } as Sale;
 

@@ -107,6 +107,7 @@ const wine = {
   ingredients: LINES,
   energyKj: 340,
   sugars: 0.15,
+  missingFoodInformation: [],
   sku: "007-BAR",
   scores: [{ critic: "Decanter", points: 17.5, outOf: 20 }],
   facts: [{ label: "Ageing", value: "Oak\nBottle" }],
