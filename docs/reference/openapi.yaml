@@ -5807,6 +5807,16 @@ paths:
               example:
                 id: 01a3f5c4-02d8-7f19-b6c2-3e9a41d07f55
                 status: NOTPAYED
+                displayStatus: NOTPAYED
+                actions:
+                  pay:
+                    allowed: true
+                  cancel:
+                    allowed: true
+                  withdraw:
+                    allowed: false
+                    reason: NOT_WITHDRAWABLE
+                    cause: WRONG_STATUS
                 lines:
                 - productId: 01a3f5c2-7b10-7c4e-9a31-5d2f8e6b1c07
                   name: Example Estate Merlot 2021
@@ -5814,8 +5824,17 @@ paths:
                   quantity: 2
                   amount: 78000
                   discount: 0
+                items:
+                - productId: 01a3f5c2-7b10-7c4e-9a31-5d2f8e6b1c07
+                  name: Example Estate Merlot 2021
+                  unitPrice: 39000
+                  quantity: 2
+                  amount: 78000
+                  kept: 2
+                  refunded: 0
                 subtotal: 78000
                 discount: 0
+                otherDiscount: 0
                 deliveryCost: 3000
                 total: 81000
                 fulfilment:
@@ -7268,6 +7287,17 @@ paths:
               example:
                 id: 01a3f5c4-02d8-7f19-b6c2-3e9a41d07f55
                 status: PREPARING
+                displayStatus: PREPARING
+                paid: true
+                actions:
+                  pay:
+                    allowed: false
+                    reason: NOT_PAYABLE
+                    cause: WRONG_STATUS
+                  cancel:
+                    allowed: true
+                  withdraw:
+                    allowed: true
                 lines:
                 - productId: 01a3f5c2-7b10-7c4e-9a31-5d2f8e6b1c07
                   name: Example Estate Merlot 2021
@@ -7275,8 +7305,17 @@ paths:
                   quantity: 2
                   amount: 78000
                   discount: 0
+                items:
+                - productId: 01a3f5c2-7b10-7c4e-9a31-5d2f8e6b1c07
+                  name: Example Estate Merlot 2021
+                  unitPrice: 39000
+                  quantity: 2
+                  amount: 78000
+                  kept: 2
+                  refunded: 0
                 subtotal: 78000
                 discount: 0
+                otherDiscount: 0
                 deliveryCost: 3000
                 total: 81000
                 fulfilment:

@@ -423,7 +423,7 @@ window.PortOne = {
 
         showDisputesAsInquiries();
         page.route(
-                matching(shipped.path()),
+                Pattern.compile(shipped.path() + "$"),
                 route ->
                         changeResponse(
                                 route,
