@@ -205,7 +205,7 @@ class DeskPagesIT extends ConsoleTest {
         assertThat(page.getByLabel(title)).isFocused();
         page.getByLabel(title).fill("2");
         page.getByLabel("Kim Seoyeon requested this order").check();
-        assertThat(page.locator("form .button.primary[aria-disabled=false]")).isVisible();
+        assertThat(button("Place order for 78,000 won")).isEnabled();
         page.keyboard().press("Enter");
 
         assertThat(page.locator("[role=status] .notice")).containsText("Reserved until");
