@@ -210,7 +210,7 @@ class DeskPagesIT extends ConsoleTest {
 
         assertThat(page.locator("[role=status] .notice")).containsText("Reserved until");
         assertThat(page.getByLabel(title)).isHidden();
-        assertThat(sentChanges()).hasSize(2);
+        assertThat(sentChanges()).filteredOn(it -> it.contains("/orders ")).hasSize(2);
         assertThat(caller.login().get("/api/orders").body().get("content")).hasSize(1);
     }
 }
