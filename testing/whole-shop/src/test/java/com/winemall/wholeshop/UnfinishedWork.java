@@ -85,8 +85,9 @@ final class UnfinishedWork {
             shop.post(order + "/cancellation", Map.of("reason", "Corked")).expect(202);
 
             shop.awaitRefunds(order, 2);
-            assertThat(shop.get(order + "/refunds?all=true").findValuesAsString("amount"))
-                    .containsExactly(Long.toString(PRICE), Long.toString(PRICE));
+            assertThat(shop.get(order + "/refunds?all=true").valueStream())
+                    .map(it -> it.get("amount").asLong())
+                    .containsExactly(PRICE, PRICE);
             shop.awaitStock(wine, 2);
         };
     }
