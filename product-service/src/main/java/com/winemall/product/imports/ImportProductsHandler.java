@@ -50,7 +50,7 @@ class ImportProductsHandler {
 
     /// Returns what each row would do now. It locks and stores nothing.
     public List<PlannedRow> plan(WineList list) {
-        // An integration's import would publish a draft that nobody has reviewed.
+        // An integration's import would publish an unreviewed draft.
         List<IncompleteWine> open =
                 list.mode() == ImportMode.ALL_OR_NOTHING ? List.of() : drafts.all();
         return ImportPlan.of(list, sheet.knownWines(), open, rules, ids);

@@ -40,7 +40,7 @@ import java.util.function.Function;
 
 /// The statuses and holds that allow each action. [ActionRules] adds the further conditions.
 ///
-/// A new status or hold does not compile until it has a column, and so an answer in every row.
+/// A new status or hold does not compile until it has a column, and so a value in every row.
 final class ActionTable {
 
     private static final boolean Y = true;
